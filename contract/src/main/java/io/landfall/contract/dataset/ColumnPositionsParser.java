@@ -56,7 +56,9 @@ final class ColumnPositionsParser {
                     && dateColumn.equals(document.text(columns.appendIndex(i).appendProperty("name")))) {
                 continue;
             }
-            if (!document.at(properties.get(i).value(TitleCell.PROPERTY)).isMissingNode() || !document.at(properties.get(i).value(ReadingRules.FROM_GROUP)).isMissingNode()) {
+            if (!document.at(properties.get(i).value(TitleCell.PROPERTY)).isMissingNode()
+                    || !document.at(properties.get(i).value(ReadingRules.FROM_GROUP))
+                            .isMissingNode()) {
                 continue;
             }
             if (none) {

@@ -1,8 +1,8 @@
 package io.landfall.contract.dataset;
 
-import io.landfall.contract.internal.sheet.Mark;
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.source.TopicSource;
@@ -26,10 +26,13 @@ final class ContractParser {
     private static final Set<String> PROPERTIES = Stream.of(
                     Set.of(FORMAT, SHEET, ROWS, CSV, PREPROCESS, REPORT, ContractSqlParser.READS),
                     Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
-                    Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY,
-            FixedForm.PROPERTY, SeriesRules.PROPERTY),
+                    Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY, FixedForm.PROPERTY, SeriesRules.PROPERTY),
                     ArrivalRulesParser.PROPERTIES,
-                    Set.of(ReadingRulesParser.IGNORED_COLUMNS, ReadingRulesParser.INBOX_NAMES, ReadingRules.TITLE_UNIT, Mark.PROPERTY),
+                    Set.of(
+                            ReadingRulesParser.IGNORED_COLUMNS,
+                            ReadingRulesParser.INBOX_NAMES,
+                            ReadingRules.TITLE_UNIT,
+                            Mark.PROPERTY),
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
@@ -94,11 +97,15 @@ final class ContractParser {
                     "has a landfall.window, which sees rows before SQL changes them; declare it in another contract for the"
                             + " same topic, without SQL");
         }
-        Senders senders = SendersParser.read(
-                document, problems, properties.value(SendersParser.SENDERS), columns, reading);
+        Senders senders =
+                SendersParser.read(document, problems, properties.value(SendersParser.SENDERS), columns, reading);
         OverviewColumns overview = new OverviewParser(
                         document, problems, properties.value(OverviewColumns.PROPERTY), columns)
-                .read(arrival.publish().month().or(() -> series.defaultTime(columns)), report, series.isSnapshots(), properties.value(FixedForm.PROPERTY));
+                .read(
+                        arrival.publish().month().or(() -> series.defaultTime(columns)),
+                        report,
+                        series.isSnapshots(),
+                        properties.value(FixedForm.PROPERTY));
         Optional<SeriesRules> relation =
                 series.read(columns, fileRules, overview.time(), reading.rules().mode());
         if (!problems.none()) {

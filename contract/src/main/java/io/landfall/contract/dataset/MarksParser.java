@@ -1,15 +1,16 @@
 package io.landfall.contract.dataset;
 
-import java.util.List;
-import io.landfall.contract.internal.sheet.Mark;
 import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.internal.sheet.Mark;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /** Parses {@code landfall.marks}. */
 final class MarksParser {
     private MarksParser() {}
 
-    static List<Mark> read(ContractDocument document, ContractProblems problems, JsonPointer place, ReadingRules.Mode mode) {
+    static List<Mark> read(
+            ContractDocument document, ContractProblems problems, JsonPointer place, ReadingRules.Mode mode) {
         List<Mark> marks;
         try {
             marks = Mark.listOf(document.at(place));
@@ -22,7 +23,8 @@ final class MarksParser {
         }
         for (int i = 0; i < marks.size(); i++) {
             if (!marks.get(i).hasContent()) {
-                problems.value(place.appendIndex(i), "needs " + needs(marks.get(i).mark()));
+                problems.value(
+                        place.appendIndex(i), "needs " + needs(marks.get(i).mark()));
             }
         }
         return marks;

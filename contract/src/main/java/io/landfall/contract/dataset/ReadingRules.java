@@ -36,7 +36,8 @@ public record ReadingRules(
         List<Replacement> replacements,
         Optional<String> titleUnit,
         Map<String, Integer> fromGroup,
-        Map<String, TitleCell> fromTitle, List<Mark> marks) {
+        Map<String, TitleCell> fromTitle,
+        List<Mark> marks) {
     /** The property of {@link #titleUnit()}. */
     public static final String TITLE_UNIT = "landfall.titleUnit";
 
@@ -67,7 +68,7 @@ public record ReadingRules(
         fromSheet = List.copyOf(fromSheet);
         fromGroup = Map.copyOf(fromGroup);
         fromTitle = Map.copyOf(fromTitle);
-marks = List.copyOf(marks);
+        marks = List.copyOf(marks);
         replacements = List.copyOf(replacements);
     }
 
@@ -96,7 +97,8 @@ marks = List.copyOf(marks);
                 replacements,
                 Optional.empty(),
                 Map.of(),
-                Map.of(), List.of());
+                Map.of(),
+                List.of());
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.landfall.contract.dataset;
 
-import io.landfall.contract.internal.sheet.Mark;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.dataset.ReadingRules.Percent;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.internal.title.TitleCell;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ final class ReadingRulesParser {
     private final List<String> ignored;
     private final List<String> inboxNames;
     private final Optional<String> titleUnit;
-private final List<Mark> marks;
+    private final List<Mark> marks;
     private final Map<String, List<String>> aliases = new HashMap<>();
     private final Map<String, List<String>> nullWords = new HashMap<>();
     private final Map<String, Percent> percents = new HashMap<>();
@@ -54,7 +54,7 @@ private final List<Mark> marks;
         this.ignored = texts(properties.value(IGNORED_COLUMNS));
         this.inboxNames = texts(properties.value(INBOX_NAMES));
         this.marks = MarksParser.read(document, problems, properties.value(Mark.PROPERTY), mode);
-this.titleUnit = document.text(properties.value(ReadingRules.TITLE_UNIT));
+        this.titleUnit = document.text(properties.value(ReadingRules.TITLE_UNIT));
     }
 
     /** Parses the properties of a column. */
@@ -166,7 +166,8 @@ this.titleUnit = document.text(properties.value(ReadingRules.TITLE_UNIT));
                 replacements,
                 titleUnit,
                 fromGroup,
-                fromTitle, marks);
+                fromTitle,
+                marks);
     }
 
     private List<String> texts(JsonPointer place) {

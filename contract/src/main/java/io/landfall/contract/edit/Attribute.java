@@ -21,8 +21,8 @@ public enum Attribute {
     FROM_SENDER,
     /** Where the value stands above the header. */
     FROM_TITLE,
-/** The level of the groups whose names it holds. */
-FROM_GROUP,
+    /** The level of the groups whose names it holds. */
+    FROM_GROUP,
     /** This and all that follow belong to the dataset. */
     KEY,
     SAME_KEY,
@@ -38,8 +38,8 @@ FROM_GROUP,
     IGNORED_COLUMNS,
     INBOX_NAMES,
     /** The whole list; a proposal is drafted again with it. */
-MARKS,
-/** How files relate. It removes {@link #SAME_KEY} and {@link #DELIVERY}, and each of them removes it. */
+    MARKS,
+    /** How files relate. It removes {@link #SAME_KEY} and {@link #DELIVERY}, and each of them removes it. */
     SERIES,
     /** The columns that name the lines of a fixed form, and these lines. */
     FIXED_FORM;

@@ -1,7 +1,5 @@
 package io.landfall.contract.edit;
 
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.contract.dataset.ReadingRules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.landfall.contract.dataset.Column;
@@ -9,7 +7,9 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.schedule.DeliveryRules;
@@ -66,8 +66,8 @@ public final class Attributes {
             case FROM_SENDER -> editor.property(owner, ColumnEdits.FROM_SENDER).asBoolean();
             case FROM_TITLE -> editor.property(owner, TitleCell.PROPERTY);
             case FROM_GROUP -> editor.property(owner, ReadingRules.FROM_GROUP);
-case MARKS -> editor.property(owner, Mark.PROPERTY);
-case REPLACEMENTS -> editor.property(owner, ColumnEdits.REPLACE);
+            case MARKS -> editor.property(owner, Mark.PROPERTY);
+            case REPLACEMENTS -> editor.property(owner, ColumnEdits.REPLACE);
             case KEY ->
                 editor.columns()
                         .valueStream()

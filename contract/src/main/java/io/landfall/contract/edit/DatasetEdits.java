@@ -1,10 +1,10 @@
 package io.landfall.contract.edit;
 
-import io.landfall.contract.internal.sheet.Mark;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.message.Message;
 import java.util.List;
@@ -22,7 +22,7 @@ final class DatasetEdits {
     static final String REPORT = "landfall.report";
     static final String OVERVIEW = "landfall.overview";
     private static final String CSV = "landfall.csv";
-private static final String SLA = "slaProperties";
+    private static final String SLA = "slaProperties";
     private static final String TIMES = "date|timestamp";
 
     private final ContractEditor editor;
@@ -76,20 +76,24 @@ private static final String SLA = "slaProperties";
     }
 
     /** A contract without a header can't have columns that are found by a marked one. */
-void marks(Edit edit) {
-editor.setProperty(root, Mark.PROPERTY, edit.to());
-if (edit.to().findValuesAsText("mark").contains(Mark.Kind.HEADER.word()) && editor.property(root, CSV) instanceof ObjectNode csv && !csv.path("header").asBoolean(true)) {
-editor.setProperty(root, CSV, csv.without("header"));
-}
-}
+    void marks(Edit edit) {
+        editor.setProperty(root, Mark.PROPERTY, edit.to());
+        if (edit.to().findValuesAsText("mark").contains(Mark.Kind.HEADER.word())
+                && editor.property(root, CSV) instanceof ObjectNode csv
+                && !csv.path("header").asBoolean(true)) {
+            editor.setProperty(root, CSV, csv.without("header"));
+        }
+    }
 
-/** Other columns give the lines other names, so the next file shows them anew. */
+    /** Other columns give the lines other names, so the next file shows them anew. */
     void fixedForm(Edit edit) {
         JsonNode before = editor.property(root, FixedForm.PROPERTY);
         JsonNode value = edit.to().deepCopy();
         if (value instanceof ObjectNode form) {
             form.removeIf(ContractEditor::isEmpty);
-            if (before.has("by") && !before.path("by").equals(form.path("by")) && before.path("lines").equals(form.path("lines"))) {
+            if (before.has("by")
+                    && !before.path("by").equals(form.path("by"))
+                    && before.path("lines").equals(form.path("lines"))) {
                 form.retain("by");
             }
         }
@@ -144,8 +148,12 @@ editor.setProperty(root, CSV, csv.without("header"));
                             .valueStream()
                             .map(JsonNode::asText)
                             .anyMatch(name::equals)
-                    || editor.property(root, FixedForm.PROPERTY).path("by").valueStream().map(JsonNode::asText).anyMatch(name::equals)
- || editor.property(root, SENDERS).findValuesAsText("column").contains(name)) {
+                    || editor.property(root, FixedForm.PROPERTY)
+                            .path("by")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .anyMatch(name::equals)
+                    || editor.property(root, SENDERS).findValuesAsText("column").contains(name)) {
                 throw new InvalidEditException(Message.of("edit.in-use").with("column", ColumnEdits.title(column)));
             }
         });

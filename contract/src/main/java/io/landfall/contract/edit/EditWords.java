@@ -1,9 +1,9 @@
 package io.landfall.contract.edit;
 
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.contract.internal.sheet.MarkWords;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.internal.series.SeriesWords;
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.sheet.MarkWords;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -54,8 +54,8 @@ public final class EditWords {
             case FROM_SENDER -> Message.of("edit.label.from-sender");
             case FROM_TITLE -> Message.of("title.label");
             case FROM_GROUP -> Message.of("mark.group-label");
-case MARKS -> Message.of("mark.label");
-case REPLACEMENTS -> Message.of("edit.label.replacements");
+            case MARKS -> Message.of("mark.label");
+            case REPLACEMENTS -> Message.of("edit.label.replacements");
             case KEY -> Message.of("edit.label.key");
             case SAME_KEY -> Message.of("edit.label.same-key");
             case SERIES -> Message.of("series.label");
@@ -87,14 +87,23 @@ case REPLACEMENTS -> Message.of("edit.label.replacements");
                 Phrases.first(value.valueStream().map(EditWords::replacement).toList(), MAX_NAMED);
             case FROM_TITLE -> Message.text(TitleCell.of(value).shown());
             case FROM_GROUP -> Message.text(edit.text());
-case MARKS -> Phrases.first(Mark.listOf(value).stream().map(MarkWords::of).toList(), MAX_NAMED);
-case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
+            case MARKS ->
+                Phrases.first(Mark.listOf(value).stream().map(MarkWords::of).toList(), MAX_NAMED);
+            case REQUIRED, FROM_SENDER -> Message.of("edit.yes");
             case TYPE, SAME_KEY, UNUSUAL, REPORT_LANGUAGE -> choice(edit.text());
             case KEY, DELIVERY, MONTH, SUMS, CATEGORY ->
                 Phrases.first(
                         edit.texts().stream().map(contract.contract()::titleOf).toList(), MAX_NAMED);
             case SERIES -> contract.contract().series().map(SeriesWords::of).orElse(Message.NONE);
-            case FIXED_FORM -> Message.of("lines.by").with("columns", value.path("by").valueStream().map(JsonNode::asText).map(contract.contract()::titleOf).toList());
+            case FIXED_FORM ->
+                Message.of("lines.by")
+                        .with(
+                                "columns",
+                                value.path("by")
+                                        .valueStream()
+                                        .map(JsonNode::asText)
+                                        .map(contract.contract()::titleOf)
+                                        .toList());
             case SENDERS -> Phrases.first(value.findValuesAsText("name"), MAX_NAMED);
             case EXPECTED ->
                 Message.of("edit.expected")

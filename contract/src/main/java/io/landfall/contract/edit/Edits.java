@@ -1,8 +1,8 @@
 package io.landfall.contract.edit;
 
-import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.dataset.ContractProblem;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import java.util.Comparator;
@@ -45,8 +45,8 @@ public final class Edits {
                     editor.setProperty(editor.column(edit.column()), ColumnEdits.FROM_SENDER, edit.isOn() ? true : "");
                 case FROM_TITLE -> columns.fromTitle(edit);
                 case FROM_GROUP -> editor.setProperty(editor.column(edit.column()), ReadingRules.FROM_GROUP, edit.to());
-case MARKS -> dataset.marks(edit);
-case REPLACEMENTS -> editor.setProperty(editor.column(edit.column()), ColumnEdits.REPLACE, edit.to());
+                case MARKS -> dataset.marks(edit);
+                case REPLACEMENTS -> editor.setProperty(editor.column(edit.column()), ColumnEdits.REPLACE, edit.to());
                 case KEY -> columns.key(edit.texts());
                 case SAME_KEY -> dataset.publish("sameKey", edit.text());
                 case DELIVERY -> editor.setProperty(editor.root(), DatasetEdits.DELIVERY, edit.texts());

@@ -78,7 +78,8 @@ public final class TemplateLayout {
                         reading.replacements(),
                         reading.titleUnit(),
                         reading.fromGroup(),
-                        reading.fromTitle(), List.of()),
+                        reading.fromTitle(),
+                        List.of()),
                 contract.senders(),
                 contract.overview());
     }

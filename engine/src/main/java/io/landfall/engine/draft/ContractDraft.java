@@ -1,14 +1,14 @@
 package io.landfall.engine.draft;
 
-import io.landfall.contract.dataset.CsvDialect;
-import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -70,12 +70,16 @@ public record ContractDraft(
     }
 
     /** The draft of one file with marks, without trials. Its questions stay open. */
-public static ContractDraft marked(SourceFile file, List<Mark> marks) throws IOException {
-return TableDraft.of(List.of(FileSample.read(file, CsvDialect.FIND_CHARSET, SampleSize.ALL, marks)), "draft", "", new ChosenAnswers(List.of(), Map.of()))
-.edited(editor -> editor.setProperty(editor.root(), Mark.PROPERTY, marks));
-}
+    public static ContractDraft marked(SourceFile file, List<Mark> marks) throws IOException {
+        return TableDraft.of(
+                        List.of(FileSample.read(file, CsvDialect.FIND_CHARSET, SampleSize.ALL, marks)),
+                        "draft",
+                        "",
+                        new ChosenAnswers(List.of(), Map.of()))
+                .edited(editor -> Edits.apply(List.of(Edit.of("", Attribute.MARKS, marks)), editor));
+    }
 
-/** This draft as release 1.1 can read it. */
+    /** This draft as release 1.1 can read it. */
     public ContractDraft withoutSeries() {
         return edited(editor -> {
             List<Edit> edits = new ArrayList<>(List.of(Edit.of("", Attribute.SERIES, Map.of())));
@@ -122,18 +126,21 @@ return TableDraft.of(List.of(FileSample.read(file, CsvDialect.FIND_CHARSET, Samp
         return new ContractDraft(yaml, contract, trials, List.copyOf(waiting.values()), List.of());
     }
 
-    private static ContractTrial trial(DatasetContract contract, SourceFile file, Decisions.Asker assume) throws IOException {
-return assuming(contract, file, Map.of(), assume, found -> ContractTrial.of(contract, file, found, 0));
-}
+    private static ContractTrial trial(DatasetContract contract, SourceFile file, Decisions.Asker assume)
+            throws IOException {
+        return assuming(contract, file, Map.of(), assume, found -> ContractTrial.of(contract, file, found, 0));
+    }
 
-/** What is done with an inspected file. It may raise further questions. */
-public interface Use<T> {
-T of(Inspection inspection) throws IOException;
-}
+    /** What is done with an inspected file. It may raise further questions. */
+    public interface Use<T> {
+        T of(Inspection inspection) throws IOException;
+    }
 
-/** Inspects a file and uses it, with an assumed answer to each question that has none. */
-public static <T> T assuming(DatasetContract contract, SourceFile file, Map<String, String> given, Decisions.Asker assume, Use<T> use) throws IOException {
-Map<String, String> answers = new HashMap<>(given);
+    /** Inspects a file and uses it, with an assumed answer to each question that has none. */
+    public static <T> T assuming(
+            DatasetContract contract, SourceFile file, Map<String, String> given, Decisions.Asker assume, Use<T> use)
+            throws IOException {
+        Map<String, String> answers = new HashMap<>(given);
         while (true) {
             try {
                 Inspection found =

@@ -177,12 +177,11 @@ final class DraftColumns {
             throw new UnreadableFileException("empty", Message.of("draft.no-rows"));
         }
         for (int level = 0; level < levels; level++) {
-                drafts.add(
-                        withoutField(names.column("category", position + 1), "the group above the row", Values.GROUP));
-            }
-            if (hasSheets && first.dialect().header().present()) {
-                drafts.add(withoutField(names.column("sheet", position + 1), "the name of the sheet", Values.SHEET));
-}
+            drafts.add(withoutField(names.column("category", position + 1), "the group above the row", Values.GROUP));
+        }
+        if (hasSheets && first.dialect().header().present()) {
+            drafts.add(withoutField(names.column("sheet", position + 1), "the name of the sheet", Values.SHEET));
+        }
         return DraftChannels.asNumbers(
                 drafts,
                 name -> byName.containsKey(name) && ColumnTypes.kind(byName.get(name)) == CellKind.EMPTY,

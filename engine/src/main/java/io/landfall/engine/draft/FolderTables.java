@@ -1,8 +1,8 @@
 package io.landfall.engine.draft;
 
-import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.draft.FolderDraft.Unfit;
@@ -134,11 +134,11 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
 
     /** Reads files whose names are their paths below the folder. One that can't be read stops nothing. */
     public static FolderTables read(List<SourceFile> all) throws InterruptedIOException {
-return read(all, List.of());
-}
+        return read(all, List.of());
+    }
 
-/** The same with marks for all files. A draft does not declare them. */
-public static FolderTables read(List<SourceFile> all, List<Mark> marks) throws InterruptedIOException {
+    /** The same with marks for all files. A draft does not declare them. */
+    public static FolderTables read(List<SourceFile> all, List<Mark> marks) throws InterruptedIOException {
         List<SourceFile> files = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (SourceFile file :
@@ -154,7 +154,9 @@ public static FolderTables read(List<SourceFile> all, List<Mark> marks) throws I
         List<FileSample> samples = samples(files, marks, unfit);
         if (files.isEmpty()) {
             samples(
-                    all.stream().filter(file -> others.contains(file.name())).toList(), marks, unfit); // says why they are none
+                    all.stream().filter(file -> others.contains(file.name())).toList(),
+                    marks,
+                    unfit); // says why they are none
         }
         if (samples.stream().anyMatch(file -> !isProse(file))) {
             samples.stream().filter(FolderTables::isProse).forEach(file -> others.add(file.name()));
@@ -169,7 +171,8 @@ public static FolderTables read(List<SourceFile> all, List<Mark> marks) throws I
                 && file.found().names().size() == 1;
     }
 
-    private static List<FileSample> samples(List<SourceFile> files, List<Mark> marks, List<Unfit> unfit) throws InterruptedIOException {
+    private static List<FileSample> samples(List<SourceFile> files, List<Mark> marks, List<Unfit> unfit)
+            throws InterruptedIOException {
         SampleSize size = SampleSize.amongFiles(files.size());
         ExecutorService threads = Executors.newFixedThreadPool(
                 Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
@@ -193,7 +196,8 @@ public static FolderTables read(List<SourceFile> all, List<Mark> marks) throws I
     }
 
     /** The search for a header takes most of the time, so only the first of the files with one first line gets it. */
-    private static List<Future<FileSample>> start(List<SourceFile> files, SampleSize size, List<Mark> marks, ExecutorService threads) {
+    private static List<Future<FileSample>> start(
+            List<SourceFile> files, SampleSize size, List<Mark> marks, ExecutorService threads) {
         List<String> lines = files.stream().map(FolderTables::firstLine).toList();
         Map<String, Integer> firsts = new HashMap<>();
         Map<Integer, Future<FileSample>> reading = new TreeMap<>();

@@ -190,9 +190,10 @@ public final class InspectContent {
         // Only these answers can change values that the declaration reads.
         boolean isOverruled = Stream.of(Question.Kind.DECIMAL, Question.Kind.DATE_ORDER)
                 .anyMatch(kind -> answers.keySet().stream().anyMatch(id -> id.startsWith(kind.topic(""))));
-        Optional<Inspection> fitting = !isOverruled && contract.reading().marks().isEmpty() && !found.hasSheets()
-                ? DeclaredFit.check(contract, original, content, declared, decisions.surroundings())
-                : Optional.empty();
+        Optional<Inspection> fitting =
+                !isOverruled && contract.reading().marks().isEmpty() && !found.hasSheets()
+                        ? DeclaredFit.check(contract, original, content, declared, decisions.surroundings())
+                        : Optional.empty();
         if (fitting.isPresent()) {
             return fitting.get();
         }

@@ -1,6 +1,5 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules.Mode;
@@ -12,6 +11,7 @@ import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.header.TitleParameters;
+import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.layout.secondlook.RepeatedEntries;
 import io.landfall.engine.manifest.Inspection;
@@ -59,7 +59,10 @@ final class LayoutSearch {
     }
 
     private static Terms terms(DatasetContract contract, Decisions decisions) {
-        return new Terms(contract, decisions.marked(contract.reading().marks()), column -> WrittenColumn.declared(contract, column));
+        return new Terms(
+                contract,
+                decisions.marked(contract.reading().marks()),
+                column -> WrittenColumn.declared(contract, column));
     }
 
     /** False if the file was only tried as text because it is of no other format. */
@@ -75,7 +78,8 @@ final class LayoutSearch {
         }
         List<Container.Entry> unread = new ArrayList<>(data);
         Optional<UnreadableFileException> refusal = Optional.empty();
-        for (Container.Entry entry : MarkedSheets.entries(decisions.neverWaits() ? data : ZipContent.likelyTables(data), decisions.marks())) {
+        for (Container.Entry entry : MarkedSheets.entries(
+                decisions.neverWaits() ? data : ZipContent.likelyTables(data), decisions.marks())) {
             try {
                 add(entry, finder);
                 unread.remove(entry);

@@ -1,11 +1,11 @@
 package io.landfall.engine.inspection;
 
-import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Syntax;
@@ -124,7 +124,9 @@ final class SampledText {
             end--;
         }
         byte[] head = Arrays.copyOf(block, Math.max(0, end - (end > 1 && block[end - 2] == '\r' ? 2 : 1)));
-        if (Findings.needsWholeFile(answers) || contract.reading().marks().stream().anyMatch(mark -> mark.mark() != Mark.Kind.CHARSET && mark.mark() != Mark.Kind.DELIMITER)
+        if (Findings.needsWholeFile(answers)
+                || contract.reading().marks().stream()
+                        .anyMatch(mark -> mark.mark() != Mark.Kind.CHARSET && mark.mark() != Mark.Kind.DELIMITER)
                 || contract.reading().unpivot().isPresent()
                 || Container.kindOf(block, length) != Container.Kind.PLAIN) {
             return Optional.empty();

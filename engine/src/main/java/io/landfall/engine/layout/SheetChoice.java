@@ -1,7 +1,5 @@
 package io.landfall.engine.layout;
 
-import io.landfall.engine.layout.header.DeclaredHead;
-import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
@@ -14,6 +12,8 @@ import io.landfall.contract.template.TemplateLayout;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.layout.header.CrossTable;
+import io.landfall.engine.layout.header.DeclaredHead;
+import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
@@ -72,11 +72,14 @@ final class SheetChoice {
                 .filter(sheet -> !sheet.isEmpty() && !sheet.name().equals(TemplateLayout.LISTS))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         MarkedSheets<Sheet> marked = MarkedSheets.of(book, decisions);
-List<Sheet> chosen;
-if (!marked.isEmpty()) {
-chosen = marked.allowed(contract.place().isPresent() || contract.reading().mode() == Mode.COMPATIBLE ? declared(book) : all(marked.allowed(visible(book)), others));
-chosen.forEach(others::remove);
-} else if (contract.format().hasSheets()
+        List<Sheet> chosen;
+        if (!marked.isEmpty()) {
+            chosen = marked.allowed(
+                    contract.place().isPresent() || contract.reading().mode() == Mode.COMPATIBLE
+                            ? declared(book)
+                            : all(marked.allowed(visible(book)), others));
+            chosen.forEach(others::remove);
+        } else if (contract.format().hasSheets()
                 && contract.place().isPresent()
                 && !first.name().isEmpty()) {
             chosen = List.of(book.sheet(contract.place().get()));
@@ -98,12 +101,16 @@ chosen.forEach(others::remove);
     }
 
     /** The only sheet that a contract with a place, or one of release 1.0, reads; none if it is missing. */
-private List<Sheet> declared(Book book) {
-String place = contract.place().orElse("1");
-return book.sheets().stream().filter(sheet -> sheet.name().equals(place) || String.valueOf(book.sheets().indexOf(sheet) + 1).equals(place)).limit(1).toList();
-}
+    private List<Sheet> declared(Book book) {
+        String place = contract.place().orElse("1");
+        return book.sheets().stream()
+                .filter(sheet -> sheet.name().equals(place)
+                        || String.valueOf(book.sheets().indexOf(sheet) + 1).equals(place))
+                .limit(1)
+                .toList();
+    }
 
-/** A cover may happen to name a column. */
+    /** A cover may happen to name a column. */
     private boolean hasTable(Sheet first, Book book) throws IOException {
         int count = match(first).count();
         for (Sheet other : book.sheets()) {
@@ -246,8 +253,11 @@ return book.sheets().stream().filter(sheet -> sheet.name().equals(place) || Stri
                                             || kinds.get(column.position() - 1) != CellKind.TEXT)));
             return new Match(sheet, head.frame().names(), fits ? names.inFile().size() : 0);
         }
-        List<String> header =
-                head.marked(decisions).flatMap(new DeclaredHead(contract, decisions)::fitted).or(() -> names.findHeader(head.frame().rows())).map(Frame::names).orElse(List.of());
+        List<String> header = head.marked(decisions)
+                .flatMap(new DeclaredHead(contract, decisions)::fitted)
+                .or(() -> names.findHeader(head.frame().rows()))
+                .map(Frame::names)
+                .orElse(List.of());
         boolean lacksPeriods = contract.reading().unpivot().isPresent()
                 && CrossTable.periods(header).isEmpty();
         return new Match(

@@ -1,18 +1,17 @@
 package io.landfall.engine.layout;
 
-import io.landfall.engine.layout.header.PeriodAbove;
-import io.landfall.engine.layout.mark.FieldNames;
-import io.landfall.engine.layout.mark.MarkedColumns;
-import io.landfall.engine.layout.mark.MarkedRows;
-import io.landfall.engine.layout.header.MarkedText;
-import java.util.Optional;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.Delimiters;
 import io.landfall.engine.layout.header.GuessedHeader;
+import io.landfall.engine.layout.header.MarkedText;
+import io.landfall.engine.layout.header.PeriodAbove;
 import io.landfall.engine.layout.header.TitleParameters;
+import io.landfall.engine.layout.mark.FieldNames;
+import io.landfall.engine.layout.mark.MarkedColumns;
+import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
@@ -26,6 +25,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -71,15 +71,15 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
     }
 
     /** The frame that marks give it. */
-Optional<Frame> marked(Decisions decisions) throws IOException {
-return MarkedText.frame(sheet.grid(fieldOfColumn(columns, margin), 1, false), decisions.marks());
-}
+    Optional<Frame> marked(Decisions decisions) throws IOException {
+        return MarkedText.frame(sheet.grid(fieldOfColumn(columns, margin), 1, false), decisions.marks());
+    }
 
-SheetHead guessed(Decisions decisions) throws IOException {
-Optional<Frame> marked = marked(decisions);
-if (marked.isPresent()) {
-return with(marked.get());
-}
+    SheetHead guessed(Decisions decisions) throws IOException {
+        Optional<Frame> marked = marked(decisions);
+        if (marked.isPresent()) {
+            return with(marked.get());
+        }
         return with(withMerges(GuessedHeader.find(firstTable(frame.rows()), decisions)));
     }
 
@@ -147,13 +147,18 @@ return with(marked.get());
 
     /** The same with only the columns of the table, and with merged cells repeated in the body. */
     SheetHead settled(Set<Integer> positions, Decisions decisions) throws IOException {
-Optional<MarkedColumns> range = MarkedColumns.find(new FieldNames(frame, columns), decisions);
-SheetHead head = range.isPresent() ? only(range.get().from(), range.get().to(), List.of()) : withoutMargin(positions);
-Frame own = head.frame;
-return head.with(MarkedRows.cleaned(MarkedRows.areAmong(decisions.marks()) ? new Frame(own.titles(), own.header(), own.units(), own.names(), Delimiters.head(head.body())) : own, decisions.marks()));
-}
+        Optional<MarkedColumns> range = MarkedColumns.find(new FieldNames(frame, columns), decisions);
+        SheetHead head =
+                range.isPresent() ? only(range.get().from(), range.get().to(), List.of()) : withoutMargin(positions);
+        Frame own = head.frame;
+        return head.with(MarkedRows.cleaned(
+                MarkedRows.areAmong(decisions.marks())
+                        ? new Frame(own.titles(), own.header(), own.units(), own.names(), Delimiters.head(head.body()))
+                        : own,
+                decisions.marks()));
+    }
 
-private SheetHead withoutMargin(Set<Integer> positions) throws IOException {
+    private SheetHead withoutMargin(Set<Integer> positions) throws IOException {
         RowShape shape = frame.shape();
         int first = IntStream.range(0, columns.size())
                 .filter(field -> positions.contains(columns.get(field) + 1)

@@ -1,11 +1,8 @@
 package io.landfall.engine.layout;
 
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.engine.layout.form.FormLines;
-import io.landfall.engine.layout.header.PeriodAbove;
-import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.LeftOut;
@@ -14,12 +11,15 @@ import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.layout.form.FormLines;
 import io.landfall.engine.layout.header.ColumnMatch;
 import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.layout.header.CrossTable;
 import io.landfall.engine.layout.header.DeclaredHead;
+import io.landfall.engine.layout.header.PeriodAbove;
 import io.landfall.engine.layout.header.TextHead;
 import io.landfall.engine.layout.header.TitleParameters;
+import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.BodyRows;
 import io.landfall.engine.layout.row.FormRows;
 import io.landfall.engine.layout.row.Frame;
@@ -102,7 +102,9 @@ public final class TableFinder {
                         body,
                         frame,
                         frame.shape(),
-                        new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks), true), false, FormLines.kept(body, frame))
+                        new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks), true),
+                        false,
+                        FormLines.kept(body, frame))
                 .account()
                 .lines(frame);
     }
@@ -117,7 +119,9 @@ public final class TableFinder {
     public Matched match(TextSource.Bytes bytes) throws IOException {
         TextHead head = DeclaredHead.find(bytes, contract, decisions);
         Columns columns = match(head.frame(), List.of());
-        return new Matched(new TextHead(head.text(), columns.frame(), head.firstLine(), head.asDeclared(), head.columns()), columns);
+        return new Matched(
+                new TextHead(head.text(), columns.frame(), head.firstLine(), head.asDeclared(), head.columns()),
+                columns);
     }
 
     private Columns match(Frame found, List<Integer> onSheet) throws IOException {
@@ -126,7 +130,8 @@ public final class TableFinder {
                 names.matchWithPositions(frame.names(), decisions.neverWaits() || isInPlace(frame.names()));
         CrossTable.match(contract, frame, columnOfField);
         if (!frame.header().isEmpty()
-                && frame.units().isEmpty() && !MarkedRows.areAmong(decisions.marks())
+                && frame.units().isEmpty()
+                && !MarkedRows.areAmong(decisions.marks())
                 && !frame.below().isEmpty()) {
             RowShape shape = frame.shape().declared(columnOfField, contract.columns());
             boolean isDeclared = contract.csv().header().unitsLine()
@@ -159,7 +164,8 @@ public final class TableFinder {
         TextHead head = matched.head;
         return ofGrid(
                 new Source(entry, head.text().syntax(), head.firstLine(), head.asDeclared()),
-                matched.columns, head.columns().of(body),
+                matched.columns,
+                head.columns().of(body),
                 blank,
                 sampled);
     }
@@ -187,7 +193,13 @@ public final class TableFinder {
                 ? body
                 : withoutLast(body, trailer);
         TitleUnit.check(frame, terms);
-        BodyRows.Sorted sorted = SecondLook.sort(records, frame, shape, Doubts.of(terms), sampled, FormLines.kept(records, shape, columns.ofField(), contract));
+        BodyRows.Sorted sorted = SecondLook.sort(
+                records,
+                frame,
+                shape,
+                Doubts.of(terms),
+                sampled,
+                FormLines.kept(records, shape, columns.ofField(), contract));
         sorted.account().above(frame, head.firstLine());
         sorted.account().add(blank);
         if (trailer[0].line() > 0) {
@@ -198,9 +210,9 @@ public final class TableFinder {
         sorted.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
         Lines lines = sorted.account().lines(frame);
         UnreadValues.check(without(records, lines), frame, columns.ofField(), terms);
-FormLines.check(records, without(records, lines), columns.ofField(), terms);
- PeriodAbove.note(frame, decisions);
- RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
+        FormLines.check(records, without(records, lines), columns.ofField(), terms);
+        PeriodAbove.note(frame, decisions);
+        RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
         Spellings spellings = new Spellings(terms, columns.ofField(), frame.scope(), head.asDeclared());
         NewFields added = new NewFields(contract, frame.names(), columns.unknown());
         without(records, lines).read(row -> {
@@ -224,7 +236,8 @@ FormLines.check(records, without(records, lines), columns.ofField(), terms);
                         delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.')),
                 sorted.total(),
                 sampled);
-        return CrossTable.pinned(contract, frame, table).withTitles(TitleColumns.values(PeriodAbove.titles(frame), terms));
+        return CrossTable.pinned(contract, frame, table)
+                .withTitles(TitleColumns.values(PeriodAbove.titles(frame), terms));
     }
 
     private static Grid withoutLast(Grid body, Row[] last) {

@@ -1,13 +1,14 @@
 package io.landfall.engine.parsing;
 
-import java.util.HashMap;
 import io.landfall.contract.reading.Lines;
+import io.landfall.contract.reading.Table;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.nio.charset.StandardCharsets;
-import io.landfall.contract.reading.Table;
 import java.util.TreeMap;
+
 /** Gives each row of a text the name of its group. The layout has the names, since a range may begin inside a group. */
 final class GroupNames {
     private static final byte[] NONE = new byte[0];
@@ -29,8 +30,10 @@ final class GroupNames {
     static List<GroupNames> of(RangeContext context) {
         Lines lines = context.table().map(Table::lines).orElse(Lines.NONE);
         return context.contract().reading().fromGroup().entrySet().stream()
-                .filter(each -> !context.format().hasSheets() && !lines.groupsAt(each.getValue()).isEmpty())
-                .map(each -> new GroupNames(context.contract().indexOf(each.getKey()), lines.groupsAt(each.getValue()), lines.headings()))
+                .filter(each -> !context.format().hasSheets()
+                        && !lines.groupsAt(each.getValue()).isEmpty())
+                .map(each -> new GroupNames(
+                        context.contract().indexOf(each.getKey()), lines.groupsAt(each.getValue()), lines.headings()))
                 .toList();
     }
 

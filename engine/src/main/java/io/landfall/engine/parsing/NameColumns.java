@@ -15,10 +15,10 @@ import java.util.Optional;
 final class NameColumns implements BatchReader {
     private final BatchReader reader;
     private final Map<Integer, byte[]> values;
-private final List<GroupNames> groups;
+    private final List<GroupNames> groups;
 
     private NameColumns(BatchReader reader, Map<Integer, byte[]> values, List<GroupNames> groups) {
-this.groups = groups;
+        this.groups = groups;
         this.reader = reader;
         this.values = values;
     }
@@ -67,7 +67,7 @@ this.groups = groups;
     public SliceBatch next() throws IOException {
         SliceBatch batch = reader.next();
         batch.fill(values);
-groups.forEach(names -> names.fill(batch));
+        groups.forEach(names -> names.fill(batch));
         return batch;
     }
 

@@ -1,11 +1,10 @@
 package io.landfall.engine.parsing;
 
-import java.io.ByteArrayOutputStream;
-import java.util.function.LongFunction;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.format.csv.FieldSink;
 import io.landfall.format.text.EightBytes;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -249,24 +249,24 @@ public final class SliceBatch implements FieldSink {
     }
 
     /** Gives each row the text of its line in one column. */
-void fill(int column, LongFunction<byte[]> textOfLine) {
-int before = data.length;
-ByteArrayOutputStream texts = new ByteArrayOutputStream();
-byte[] last = new byte[0];
-for (int row = 0; row < rows; row++) {
-byte[] text = textOfLine.apply(lines[row]);
-if (!Arrays.equals(text, last)) {
-texts.writeBytes(text);
-last = text;
-}
-slices[column][row] = (((long) before + texts.size() - text.length) << Integer.SIZE) | text.length;
-}
-data = Arrays.copyOf(data, Math.addExact(before, texts.size()));
-System.arraycopy(texts.toByteArray(), 0, data, before, texts.size());
-ascii = ascii && EightBytes.areAscii(data, before, data.length);
-}
+    void fill(int column, LongFunction<byte[]> textOfLine) {
+        int before = data.length;
+        ByteArrayOutputStream texts = new ByteArrayOutputStream();
+        byte[] last = new byte[0];
+        for (int row = 0; row < rows; row++) {
+            byte[] text = textOfLine.apply(lines[row]);
+            if (!Arrays.equals(text, last)) {
+                texts.writeBytes(text);
+                last = text;
+            }
+            slices[column][row] = (((long) before + texts.size() - text.length) << Integer.SIZE) | text.length;
+        }
+        data = Arrays.copyOf(data, Math.addExact(before, texts.size()));
+        System.arraycopy(texts.toByteArray(), 0, data, before, texts.size());
+        ascii = ascii && EightBytes.areAscii(data, before, data.length);
+    }
 
-/** Removes the records that start in some lines. */
+    /** Removes the records that start in some lines. */
     void removeLines(LongPredicate isRemoved) {
         int kept = 0;
         for (int row = 0; row < rows; row++) {

@@ -164,7 +164,7 @@ public record ContractTrial(
     public record SourceFile(
             String name, Original original, Instant arrivedAt, Map<String, String> parameters, String hdfs) {
         /** The file as landing would describe it. */
-public LandedFile landed(DatasetContract contract, Inspection inspection) throws IOException {
+        public LandedFile landed(DatasetContract contract, Inspection inspection) throws IOException {
             Optional<String> sender = contract.senders().ofPath(name);
             return LocalInspection.landed(
                             contract,

@@ -1,32 +1,33 @@
 package io.landfall.engine.view;
 
-import java.util.Comparator;
-import java.util.HashSet;
-import io.landfall.format.record.RowMarks;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.BitSet;
-import io.landfall.engine.layout.mark.BodyLine;
-import java.util.Collections;
-import java.util.stream.Collectors;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.engine.layout.mark.FieldNames;
-import java.util.HashMap;
-import java.io.IOException;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.sheet.LinePattern;
-import io.landfall.contract.reading.Lines;
-import java.util.List;
-import java.util.Map;
 import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.sheet.Pointing;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Lines;
+import io.landfall.engine.layout.mark.BodyLine;
+import io.landfall.engine.layout.mark.FieldNames;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.mark.MarkedSums;
-import io.landfall.contract.message.Message;
-import java.util.Optional;
-import io.landfall.contract.internal.sheet.Pointing;
-import java.util.Set;
-import io.landfall.format.source.UnreadableFileException;
 import io.landfall.engine.layout.mark.Wording;
+import io.landfall.format.record.RowMarks;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Adds the marks that say what lines are. */
 final class LineMarks {
     private static final int MAX_LEVELS = 8;
@@ -47,62 +48,83 @@ final class LineMarks {
         ShownLines shown = ShownLines.of(page, contract, marks, pointing.lines());
         BitSet examples = shown.chosen(pointing.lines());
         if (examples.isEmpty()) {
-            throw new InvalidEditException(pointing.lines().isEmpty() ? Message.of("mark.no-line") : Message.of("mark.outside").with("line", pointing.lines().get(0)));
+            throw new InvalidEditException(
+                    pointing.lines().isEmpty()
+                            ? Message.of("mark.no-line")
+                            : Message.of("mark.outside")
+                                    .with("line", pointing.lines().get(0)));
         }
         // Groups have any names, so the other mark makes the exception.
-        BitSet others = shown.where(line -> unlike.contains(line.number()) && (kind != Mark.Kind.GROUP || line.has(LinePattern.Trait.NUMBERS)));
+        BitSet others = shown.where(line ->
+                unlike.contains(line.number()) && (kind != Mark.Kind.GROUP || line.has(LinePattern.Trait.NUMBERS)));
         for (Mark mark : marks) {
-            if (mark.mark().isOfLines() && mark.mark() != kind && (kind == Mark.Kind.DATA || kind == Mark.Kind.NO_DATA)) {
+            if (mark.mark().isOfLines()
+                    && mark.mark() != kind
+                    && (kind == Mark.Kind.DATA || kind == Mark.Kind.NO_DATA)) {
                 BitSet taken = shown.matching(mark.like().orElseThrow());
                 BodyLine example = shown.lines().get(examples.nextSetBit(0));
-                taken.andNot(shown.matching(LinePattern.ANY.labelled("", Wording.general(example.row().text(example.first())), "", "")));
+                taken.andNot(shown.matching(LinePattern.ANY.labelled(
+                        "", Wording.general(example.row().text(example.first())), "", "")));
                 others.or(taken);
             }
         }
         others.andNot(examples);
-        List<Integer> fields = pointing.columns().size() == 1 ? List.of(page.open(contract, marks).columns().indexOf(pointing.columns().get(0))) : List.of();
+        List<Integer> fields = pointing.columns().size() == 1
+                ? List.of(page.open(contract, marks)
+                        .columns()
+                        .indexOf(pointing.columns().get(0)))
+                : List.of();
         BitSet found = kind == Mark.Kind.GROUP && kind.among(marks).isEmpty() ? foundGroups(shown) : new BitSet();
-LikeLines alike = new LikeLines(shown, kind, others);
-cover(kind, shown, alike, examples, fields);
-found.andNot(others);
-for (int at : found.stream().toArray()) {
-BitSet head = new BitSet();
-head.set(at);
-if (kind.among(marks).stream().noneMatch(mark -> shown.matching(mark.like().orElseThrow()).get(at))) {
-alike.find(head, List.of()).ifPresent(like -> marks.add(Mark.ofLines(kind, like)));
-}
-}
-}
+        LikeLines alike = new LikeLines(shown, kind, others);
+        cover(kind, shown, alike, examples, fields);
+        found.andNot(others);
+        for (int at : found.stream().toArray()) {
+            BitSet head = new BitSet();
+            head.set(at);
+            if (kind.among(marks).stream()
+                    .noneMatch(mark -> shown.matching(mark.like().orElseThrow()).get(at))) {
+                alike.find(head, List.of()).ifPresent(like -> marks.add(Mark.ofLines(kind, like)));
+            }
+        }
+    }
 
-/** One line for each style of the groups that are found without marks. Marks replace that search, so these get marks too. */
-private BitSet foundGroups(ShownLines shown) throws IOException {
-Set<String> heads = lines(page.open(contract, marks)).stream().flatMap(lines -> lines.groups().stream())
-.flatMap(spans -> Stream.of(spans.split("-\\d+,?", -1))).collect(Collectors.toSet());
-Set<RowMarks> seen = new HashSet<>();
-return shown.where(line -> heads.contains(String.valueOf(line.number())) && seen.size() < MAX_PATTERNS && seen.add(line.row().marks()));
-}
+    /** One line for each style of the groups that are found without marks. Marks replace that search, so these get marks too. */
+    private BitSet foundGroups(ShownLines shown) throws IOException {
+        Set<String> heads = lines(page.open(contract, marks)).stream()
+                .flatMap(lines -> lines.groups().stream())
+                .flatMap(spans -> Stream.of(spans.split("-\\d+,?", -1)))
+                .collect(Collectors.toSet());
+        Set<RowMarks> seen = new HashSet<>();
+        return shown.where(line -> heads.contains(String.valueOf(line.number()))
+                && seen.size() < MAX_PATTERNS
+                && seen.add(line.row().marks()));
+    }
 
-private Optional<Lines> lines(Page.Opened opened) throws IOException {
-try {
-return Optional.of(opened.sorted(marks).lines(opened.frame()));
-} catch (UnreadableFileException e) {
-return Optional.empty(); // reading the file reports it
-}
-}
+    private Optional<Lines> lines(Page.Opened opened) throws IOException {
+        try {
+            return Optional.of(opened.sorted(marks).lines(opened.frame()));
+        } catch (UnreadableFileException e) {
+            return Optional.empty(); // reading the file reports it
+        }
+    }
 
-private void cover(Mark.Kind kind, ShownLines shown, LikeLines alike, BitSet examples, List<Integer> fields) {
+    private void cover(Mark.Kind kind, ShownLines shown, LikeLines alike, BitSet examples, List<Integer> fields) {
         for (int count = 0; !examples.isEmpty(); count++) {
             if (count == MAX_PATTERNS) {
                 throw new InvalidEditException(Message.of("mark.unlike"));
             }
             int first = examples.nextSetBit(0);
-            LinePattern like = alike.find(examples, fields).or(() -> alike.find(examples.get(0, first + 1), fields))
-                    .orElseThrow(() -> new InvalidEditException(Message.of("mark.no-difference").with("line", shown.lines().get(first).number())));
+            LinePattern like = alike.find(examples, fields)
+                    .or(() -> alike.find(examples.get(0, first + 1), fields))
+                    .orElseThrow(() -> new InvalidEditException(Message.of("mark.no-difference")
+                            .with("line", shown.lines().get(first).number())));
             BitSet lines = shown.matching(like);
-            marks.removeIf(mark -> mark.mark().isOfLines() && shown.matching(mark.like().orElseThrow()).equals(lines));
-            boolean isAbove = kind == Mark.Kind.GROUP && lines.stream().map(at -> lines.nextClearBit(at)).allMatch(shown.headers()::get);
-marks.add(Mark.ofLines(kind, like).withValue(isAbove ? Mark.ABOVE_HEADER : ""));
-examples.andNot(lines);
+            marks.removeIf(mark -> mark.mark().isOfLines()
+                    && shown.matching(mark.like().orElseThrow()).equals(lines));
+            boolean isAbove = kind == Mark.Kind.GROUP
+                    && lines.stream().map(at -> lines.nextClearBit(at)).allMatch(shown.headers()::get);
+            marks.add(Mark.ofLines(kind, like).withValue(isAbove ? Mark.ABOVE_HEADER : ""));
+            examples.andNot(lines);
         }
     }
 
@@ -112,16 +134,27 @@ examples.andNot(lines);
         MarkedRows rows = MarkedRows.of(opened.body(), opened.frame(), marks);
         Map<Mark, Mark> levelled = levelled(stacks(opened, rows));
         Map<Mark, List<String>> sums = sums(opened, rows);
-        marks.replaceAll(mark -> levelled.getOrDefault(mark, mark).withSums(mark.sums().isEmpty() ? sums.getOrDefault(mark, List.of()) : mark.sums()));
+        marks.replaceAll(mark -> levelled.getOrDefault(mark, mark)
+                .withSums(mark.sums().isEmpty() ? sums.getOrDefault(mark, List.of()) : mark.sums()));
     }
 
     private Map<Mark, List<String>> sums(Page.Opened opened, MarkedRows rows) throws IOException {
         Optional<Lines> lines = lines(opened);
-if (lines.isEmpty()) {
-return Map.of();
-}
-        MarkedSums sums = new MarkedSums(opened.body(), opened.frame().shape(), lines.get(), rows.summing().keySet());
-        return rows.summing().values().stream().distinct().collect(Collectors.toMap(mark -> mark, mark -> sums.agreeing(rows.summing(), mark).stream().map(FieldNames.of(opened.frame())::name).toList()));
+        if (lines.isEmpty()) {
+            return Map.of();
+        }
+        MarkedSums sums = new MarkedSums(
+                opened.body(),
+                opened.frame().shape(),
+                lines.get(),
+                rows.summing().keySet());
+        return rows.summing().values().stream()
+                .distinct()
+                .collect(Collectors.toMap(
+                        mark -> mark,
+                        mark -> sums.agreeing(rows.summing(), mark).stream()
+                                .map(FieldNames.of(opened.frame())::name)
+                                .toList()));
     }
 
     /** The marks of each run of groups that has no row in it. */
@@ -143,17 +176,37 @@ return Map.of();
     /** A group is below those that are less deep, and below an earlier one of its depth that stands directly above it somewhere. */
     private static Map<Mark, Mark> levelled(List<List<Mark>> stacks) {
         Map<Mark, Mark> levelled = new HashMap<>();
-        for (Mark mark : stacks.stream().flatMap(List::stream).distinct().sorted(Comparator.comparingInt(LineMarks::depth)).toList()) {
-List<Mark> stack = stacks.stream().filter(each -> each.contains(mark)).findFirst().orElseThrow();
-                    int level = Math.min(MAX_LEVELS, levelled.entrySet().stream()
-                            .filter(upper -> depth(upper.getKey()) < depth(mark) || (depth(upper.getKey()) == depth(mark) && stacks.stream().anyMatch(each -> Collections.indexOfSubList(each, List.of(upper.getKey(), mark)) >= 0)))
-                            .mapToInt(upper -> upper.getValue().level() + Math.max(1, upper.getValue().rows())).max().orElse(1));
-                    levelled.put(mark, mark.atLevels(level, Math.min(MAX_LEVELS + 1 - level, Collections.frequency(stack, mark))));
-                }
-return levelled;
+        for (Mark mark : stacks.stream()
+                .flatMap(List::stream)
+                .distinct()
+                .sorted(Comparator.comparingInt(LineMarks::depth))
+                .toList()) {
+            List<Mark> stack = stacks.stream()
+                    .filter(each -> each.contains(mark))
+                    .findFirst()
+                    .orElseThrow();
+            int level = Math.min(
+                    MAX_LEVELS,
+                    levelled.entrySet().stream()
+                            .filter(upper -> depth(upper.getKey()) < depth(mark)
+                                    || (depth(upper.getKey()) == depth(mark)
+                                            && stacks.stream()
+                                                    .anyMatch(each -> Collections.indexOfSubList(
+                                                                    each, List.of(upper.getKey(), mark))
+                                                            >= 0)))
+                            .mapToInt(upper -> upper.getValue().level()
+                                    + Math.max(1, upper.getValue().rows()))
+                            .max()
+                            .orElse(1));
+            levelled.put(
+                    mark, mark.atLevels(level, Math.min(MAX_LEVELS + 1 - level, Collections.frequency(stack, mark))));
+        }
+        return levelled;
     }
 
     private static int depth(Mark mark) {
-        return mark.like().map(like -> like.outline().or(like::indent).orElse(0)).orElse(0);
+        return mark.like()
+                .map(like -> like.outline().or(like::indent).orElse(0))
+                .orElse(0);
     }
 }

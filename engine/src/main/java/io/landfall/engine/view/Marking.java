@@ -1,27 +1,28 @@
 package io.landfall.engine.view;
 
-import java.util.ArrayList;
-import java.nio.charset.Charset;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.engine.layout.decision.Decisions;
-import java.util.HashMap;
-import io.landfall.engine.layout.row.HeaderKey;
-import java.io.IOException;
 import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.sheet.Pointing;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.mark.MarkedSheets;
+import io.landfall.engine.layout.mark.Wording;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.format.csv.TextSource;
+import io.landfall.format.record.Row;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.engine.layout.mark.MarkedSheets;
-import io.landfall.contract.message.Message;
 import java.util.Optional;
-import io.landfall.contract.internal.sheet.Pointing;
-import io.landfall.format.record.Row;
 import java.util.Set;
-import io.landfall.format.csv.TextSource;
-import io.landfall.engine.layout.mark.Wording;
+import java.util.stream.Collectors;
+
 /** Turns pointings into marks: first those that decide what the cells are, then the header, the range and the lines. */
 final class Marking {
     private static final int MAX_POINTINGS = 100;
@@ -52,7 +53,10 @@ final class Marking {
         List<Pointing> kept = new ArrayList<>();
         for (Pointing pointing : pointings) {
             if (pointing.kind() != Pointing.Kind.UNMARK) {
-                kept.removeIf(earlier -> isOfLines(earlier) && isOfLines(pointing) && earlier.sheet().equals(pointing.sheet()) && pointing.lines().containsAll(earlier.lines()));
+                kept.removeIf(earlier -> isOfLines(earlier)
+                        && isOfLines(pointing)
+                        && earlier.sheet().equals(pointing.sheet())
+                        && pointing.lines().containsAll(earlier.lines()));
                 kept.add(pointing);
             } else if (!saved.removeIf(mark -> mark.id().equals(pointing.value()))) {
                 derive(kept);
@@ -82,11 +86,18 @@ final class Marking {
         marks.addAll(saved);
         problems.clear();
         Set<Page> withLines = new LinkedHashSet<>();
-        for (Pointing pointing : pointings.stream().sorted(Comparator.comparingInt(Marking::stage)).toList()) {
+        for (Pointing pointing : pointings.stream()
+                .sorted(Comparator.comparingInt(Marking::stage))
+                .toList()) {
             List<Mark> before = marks();
             try {
                 add(pointing, pointings);
-                made.put(pointing, marks.stream().filter(mark -> !before.contains(mark)).map(Mark::id).toList());
+                made.put(
+                        pointing,
+                        marks.stream()
+                                .filter(mark -> !before.contains(mark))
+                                .map(Mark::id)
+                                .toList());
                 if (isOfLines(pointing)) {
                     withLines.add(page(pointing));
                 }
@@ -102,24 +113,42 @@ final class Marking {
     }
 
     Page page(Pointing pointing) {
-        return pages.stream().filter(page -> pointing.sheet().isEmpty() || page.name().equals(pointing.sheet())).findFirst()
-                .orElseThrow(() -> new InvalidEditException(Message.of("mark.no-sheet").with("sheet", Decisions.shown(pointing.sheet()))));
+        return pages.stream()
+                .filter(page -> pointing.sheet().isEmpty() || page.name().equals(pointing.sheet()))
+                .findFirst()
+                .orElseThrow(() -> new InvalidEditException(
+                        Message.of("mark.no-sheet").with("sheet", Decisions.shown(pointing.sheet()))));
     }
 
     private void add(Pointing pointing, List<Pointing> all) throws IOException {
         Page page = page(pointing);
         TableMarks table = new TableMarks(page, contract, marks);
-        List<Pointing> near = all.stream().filter(other -> other.sheet().equals(pointing.sheet())).toList();
+        List<Pointing> near = all.stream()
+                .filter(other -> other.sheet().equals(pointing.sheet()))
+                .toList();
         switch (pointing.kind()) {
             case READ_SHEET, ONLY_SHEET, LEAVE_SHEET -> addSheet(kind(pointing), page);
             case CHARSET, DELIMITER -> addValue(Mark.ofValue(kind(pointing), pointing.value(), ""), page);
-            case HEADER -> table.header(pointing.lines(), near.stream().filter(other -> other.kind() == Pointing.Kind.RANGE).map(Pointing::columns).reduce(List.of(), (earlier, later) -> later));
+            case HEADER ->
+                table.header(
+                        pointing.lines(),
+                        near.stream()
+                                .filter(other -> other.kind() == Pointing.Kind.RANGE)
+                                .map(Pointing::columns)
+                                .reduce(List.of(), (earlier, later) -> later));
             case NO_HEADER -> table.noHeader();
             case RANGE -> table.range(pointing);
             case FIRST_ROW -> table.firstRow(pointing.lines());
             case LAST_ROW -> table.lastRow(pointing.lines(), true);
-            case SUBTOTAL, GROUP, NO_DATA, DATA -> new LineMarks(page, contract, marks).add(kind(pointing), pointing,
-                    near.stream().filter(other -> isOfLines(other) && other.kind() != pointing.kind()).flatMap(other -> other.lines().stream()).collect(Collectors.toSet()));
+            case SUBTOTAL, GROUP, NO_DATA, DATA ->
+                new LineMarks(page, contract, marks)
+                        .add(
+                                kind(pointing),
+                                pointing,
+                                near.stream()
+                                        .filter(other -> isOfLines(other) && other.kind() != pointing.kind())
+                                        .flatMap(other -> other.lines().stream())
+                                        .collect(Collectors.toSet()));
             case TITLE_COLUMN, TITLE_DATE, TITLE_SENDER, UNMARK -> {} // cells of the title become columns, not marks
         }
     }
@@ -131,17 +160,27 @@ final class Marking {
     private void addValue(Mark mark, Page page) throws IOException {
         marks.removeAll(mark.mark().among(marks));
         marks.add(mark);
-        Optional<TextSource> text = mark.hasContent() ? page.open(Optional.empty(), marks).text() : Optional.empty();
-        if (mark.mark() == Mark.Kind.CHARSET && text.filter(found -> found.charset().startsWith(Charset.forName(mark.value()).name())).isEmpty()) {
-            throw new InvalidEditException(Message.of("mark.wrong-charset").with("charset", Decisions.shown(mark.value())));
+        Optional<TextSource> text =
+                mark.hasContent() ? page.open(Optional.empty(), marks).text() : Optional.empty();
+        if (mark.mark() == Mark.Kind.CHARSET
+                && text.filter(found -> found.charset()
+                                .startsWith(Charset.forName(mark.value()).name()))
+                        .isEmpty()) {
+            throw new InvalidEditException(
+                    Message.of("mark.wrong-charset").with("charset", Decisions.shown(mark.value())));
         }
-        if (mark.mark() == Mark.Kind.DELIMITER && text.filter(found -> PageWindow.delimiter(found.syntax()).equals(mark.value())).isEmpty()) {
-            throw new InvalidEditException(Message.of("mark.wrong-delimiter").with("delimiter", Decisions.shown(mark.value())));
+        if (mark.mark() == Mark.Kind.DELIMITER
+                && text.filter(found -> PageWindow.delimiter(found.syntax()).equals(mark.value()))
+                        .isEmpty()) {
+            throw new InvalidEditException(
+                    Message.of("mark.wrong-delimiter").with("delimiter", Decisions.shown(mark.value())));
         }
     }
 
     private void addSheet(Mark.Kind kind, Page page) throws IOException {
-        List<Page> others = pages.stream().filter(other -> !other.ownName().equals(page.ownName())).toList();
+        List<Page> others = pages.stream()
+                .filter(other -> !other.ownName().equals(page.ownName()))
+                .toList();
         if (others.isEmpty()) {
             throw new InvalidEditException(Message.of("mark.single-sheet"));
         }
@@ -152,8 +191,13 @@ final class Marking {
         List<Row> top = page.top();
         String general = Wording.general(page.ownName());
         // A bare month or number says nothing about a sheet that is to be left out.
-        boolean isGeneral = (kind != Mark.Kind.LEAVE_SHEET || Wording.hasLetters(general)) && others.stream().noneMatch(other -> Wording.of(general).is(Wording.of(other.ownName())));
-        marks.removeAll(MarkedSheets.among(marks).stream().filter(mark -> kind == Mark.Kind.ONLY_SHEET || Wording.of(mark.value()).is(Wording.of(page.ownName()))).toList());
-        marks.add(Mark.ofValue(kind, isGeneral ? general : HeaderKey.tidy(page.ownName()), TableMarks.title(top, otherTops)));
+        boolean isGeneral = (kind != Mark.Kind.LEAVE_SHEET || Wording.hasLetters(general))
+                && others.stream().noneMatch(other -> Wording.of(general).is(Wording.of(other.ownName())));
+        marks.removeAll(MarkedSheets.among(marks).stream()
+                .filter(mark ->
+                        kind == Mark.Kind.ONLY_SHEET || Wording.of(mark.value()).is(Wording.of(page.ownName())))
+                .toList());
+        marks.add(Mark.ofValue(
+                kind, isGeneral ? general : HeaderKey.tidy(page.ownName()), TableMarks.title(top, otherTops)));
     }
 }

@@ -1,36 +1,37 @@
 package io.landfall.engine.view;
 
-import java.util.ArrayList;
-import java.math.BigDecimal;
-import java.util.BitSet;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
-import io.landfall.engine.validation.ColumnVector;
-import io.landfall.engine.draft.ContractDraft;
-import io.landfall.engine.trial.ContractTrial;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.contract.edit.Edit;
-import java.util.HashMap;
-import java.io.IOException;
-import io.landfall.engine.manifest.LandedFile;
-import java.util.List;
-import java.util.Map;
-import java.math.MathContext;
-import io.landfall.contract.message.Message;
-import java.util.Optional;
-import io.landfall.engine.preprocessing.Preprocessing;
-import io.landfall.contract.reading.Question;
-import io.landfall.engine.storage.SampleRows;
 import io.landfall.contract.internal.sheet.SheetView;
-import io.landfall.engine.trial.ContractTrial.SourceFile;
-import io.landfall.engine.value.SpelledValue;
-import java.util.stream.Stream;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
-import io.landfall.engine.validation.TypedBatch;
-import io.landfall.format.source.UnreadableFileException;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.manifest.LandedFile;
+import io.landfall.engine.preprocessing.Preprocessing;
+import io.landfall.engine.storage.SampleRows;
+import io.landfall.engine.trial.ContractTrial;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.engine.validation.ColumnVector;
+import io.landfall.engine.validation.TypedBatch;
+import io.landfall.engine.value.SpelledValue;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** What a contract makes of a file, with the recommended answer to each question. */
 final class Outcome {
     private static final int MAX_ROWS = 50;
@@ -54,10 +55,16 @@ final class Outcome {
     }
 
     /** Reads all rows. The notes stand before those of the file. */
-    static Outcome of(DatasetContract contract, SourceFile file, Map<String, String> answers, List<Message> notes) throws IOException {
+    static Outcome of(DatasetContract contract, SourceFile file, Map<String, String> answers, List<Message> notes)
+            throws IOException {
         Outcome outcome = new Outcome();
         try {
-            outcome.read(contract, file, ContractDraft.assuming(contract, file, answers, outcome::assume, found -> file.landed(contract, found)), notes);
+            outcome.read(
+                    contract,
+                    file,
+                    ContractDraft.assuming(
+                            contract, file, answers, outcome::assume, found -> file.landed(contract, found)),
+                    notes);
         } catch (UnreadableFileException e) {
             outcome.refusal = Optional.of(e.coded()).filter(any -> outcome.questions.isEmpty());
         }
@@ -69,7 +76,8 @@ final class Outcome {
         return Decisions.Asker.ASSUME.ask(question);
     }
 
-    private void read(DatasetContract contract, SourceFile file, LandedFile landed, List<Message> notes) throws IOException {
+    private void read(DatasetContract contract, SourceFile file, LandedFile landed, List<Message> notes)
+            throws IOException {
         tables = landed.layout().map(TableLayout::tables).orElse(List.of());
         SampleRows sample = new SampleRows(contract).keeping(MAX_ROWS);
         ContractTrial.validate(contract, file, landed, batch -> {
@@ -80,11 +88,19 @@ final class Outcome {
         List<SheetView.ResultColumn> columns = new ArrayList<>();
         for (Column column : contract.columns()) {
             BigDecimal sum = sums.get(columns.size());
-            columns.add(new SheetView.ResultColumn(column.name(), column.title(), Edit.typeOf(column), sum == null ? "" : sum.toPlainString()));
+            columns.add(new SheetView.ResultColumn(
+                    column.name(), column.title(), Edit.typeOf(column), sum == null ? "" : sum.toPlainString()));
         }
-        result = Optional.of(new SheetView.Result(columns,
-                sample.kept().stream().map(row -> row.stream().map(cell -> shortened(cell.orElse(""))).toList()).toList(),
-                stored, rejected, Stream.concat(notes.stream(), landed.codedNotes().stream()).toList()));
+        result = Optional.of(new SheetView.Result(
+                columns,
+                sample.kept().stream()
+                        .map(row -> row.stream()
+                                .map(cell -> shortened(cell.orElse("")))
+                                .toList())
+                        .toList(),
+                stored,
+                rejected,
+                Stream.concat(notes.stream(), landed.codedNotes().stream()).toList()));
     }
 
     static String shortened(String cell) {
@@ -99,7 +115,10 @@ final class Outcome {
         for (int column = 0; column < columns.size(); column++) {
             ColumnType type = columns.get(column).type();
             if (SpelledValue.isNumber(type)) {
-                sums.merge(column, sum(batch, batch.column(column), type instanceof ColumnType.Decimal exact ? exact.scale() : 0), BigDecimal::add);
+                sums.merge(
+                        column,
+                        sum(batch, batch.column(column), type instanceof ColumnType.Decimal exact ? exact.scale() : 0),
+                        BigDecimal::add);
             }
         }
     }

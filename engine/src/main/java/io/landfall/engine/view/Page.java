@@ -1,41 +1,42 @@
 package io.landfall.engine.view;
 
-import io.landfall.engine.layout.form.FormLines;
-import java.util.ArrayList;
-import io.landfall.engine.layout.BookFinder;
-import io.landfall.format.container.Container;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.engine.layout.decision.Decisions;
-import io.landfall.engine.layout.header.DeclaredHead;
-import io.landfall.engine.layout.header.Delimiters;
-import io.landfall.engine.layout.secondlook.Doubts;
-import io.landfall.engine.layout.mark.FieldNames;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.format.Formats;
-import io.landfall.engine.layout.row.Frame;
-import io.landfall.format.record.Grid;
-import io.landfall.engine.layout.GuessedSheets;
-import java.io.IOException;
-import java.io.InputStream;
-import io.landfall.engine.layout.row.LineAccount;
-import java.util.List;
-import java.util.Map;
 import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.engine.layout.mark.MarkedSheets;
-import io.landfall.engine.layout.header.MarkedText;
-import java.util.Optional;
-import io.landfall.format.record.Row;
-import io.landfall.engine.layout.secondlook.SecondLook;
-import io.landfall.format.sheet.Sheet;
-import io.landfall.engine.layout.SheetHead;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
-import io.landfall.engine.layout.decision.Terms;
-import io.landfall.engine.layout.header.TextHead;
-import io.landfall.format.csv.TextSource;
-import io.landfall.format.source.UnreadableFileException;
 import io.landfall.engine.inspection.ZipContent;
+import io.landfall.engine.layout.BookFinder;
+import io.landfall.engine.layout.GuessedSheets;
+import io.landfall.engine.layout.SheetHead;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.layout.form.FormLines;
+import io.landfall.engine.layout.header.DeclaredHead;
+import io.landfall.engine.layout.header.Delimiters;
+import io.landfall.engine.layout.header.MarkedText;
+import io.landfall.engine.layout.header.TextHead;
+import io.landfall.engine.layout.mark.FieldNames;
+import io.landfall.engine.layout.mark.MarkedSheets;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.LineAccount;
+import io.landfall.engine.layout.secondlook.Doubts;
+import io.landfall.engine.layout.secondlook.SecondLook;
+import io.landfall.format.Formats;
+import io.landfall.format.container.Container;
+import io.landfall.format.csv.TextSource;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import io.landfall.format.sheet.Sheet;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /** A sheet of a workbook, or a text. */
 record Page(String name, Container container, Container.Entry entry, Optional<Sheet> sheet) {
     /**
@@ -47,7 +48,14 @@ record Page(String name, Container container, Container.Entry entry, Optional<Sh
     record Opened(Optional<TextSource> text, Grid grid, Frame frame, Grid body, List<Integer> columns) {
         /** Sorts the lines of the body, with the recommended answers. */
         LineAccount sorted(List<Mark> marks) throws IOException {
-            return SecondLook.sort(body, frame, frame.shape(), new Doubts(assuming(marks), true), false, FormLines.kept(body, frame)).account();
+            return SecondLook.sort(
+                            body,
+                            frame,
+                            frame.shape(),
+                            new Doubts(assuming(marks), true),
+                            false,
+                            FormLines.kept(body, frame))
+                    .account();
         }
     }
 
@@ -56,13 +64,19 @@ record Page(String name, Container container, Container.Entry entry, Optional<Sh
         List<Container.Entry> entries = ZipContent.likelyTables(container.entries());
         List<Page> pages = new ArrayList<>();
         for (Container.Entry entry : entries) {
-            FileFormat format = entries.size() == 1 ? Formats.recognise(container, entry.number()) : Formats.of(container, entry.number());
+            FileFormat format = entries.size() == 1
+                    ? Formats.recognise(container, entry.number())
+                    : Formats.of(container, entry.number());
             if (format == FileFormat.CSV) {
                 pages.add(new Page(entries.size() == 1 ? "" : entry.name(), container, entry, Optional.empty()));
             } else if (format.hasSheets()) {
                 Formats.book(format, container, entry.number()).sheets().stream()
                         .filter(sheet -> !sheet.isEmpty() && sheet.isIntact())
-                        .forEach(sheet -> pages.add(new Page((entries.size() == 1 ? "" : entry.name() + "/") + sheet.name(), container, entry, Optional.of(sheet))));
+                        .forEach(sheet -> pages.add(new Page(
+                                (entries.size() == 1 ? "" : entry.name() + "/") + sheet.name(),
+                                container,
+                                entry,
+                                Optional.of(sheet))));
             }
         }
         return pages;
@@ -78,7 +92,8 @@ record Page(String name, Container container, Container.Entry entry, Optional<Sh
     }
 
     boolean has(Table table) {
-        return table.entry() == entry.number() && table.syntax().sheet().equals(sheet.map(Sheet::name).orElse(""));
+        return table.entry() == entry.number()
+                && table.syntax().sheet().equals(sheet.map(Sheet::name).orElse(""));
     }
 
     /** The rows in which a mark searches its title. */
@@ -88,7 +103,8 @@ record Page(String name, Container container, Container.Entry entry, Optional<Sh
 
     /** A container keeps only the workbook that was decoded last. */
     private Sheet decoded() throws IOException {
-        return Formats.book(Formats.of(container, entry.number()), container, entry.number()).sheet(ownName());
+        return Formats.book(Formats.of(container, entry.number()), container, entry.number())
+                .sheet(ownName());
     }
 
     /** With the table of the contract, or else with that of a draft, or else with none. {@link Outcome} reports why. */
@@ -102,13 +118,22 @@ record Page(String name, Container container, Container.Entry entry, Optional<Sh
 
     private Opened ofSheet(Optional<DatasetContract> contract, Decisions decisions) throws IOException {
         Sheet own = decoded();
-        SheetHead head = contract.isPresent() ? new BookFinder(new Terms(contract.get(), decisions, column -> text -> true)).settledHead(own, false) : GuessedSheets.blocks(own, decisions).get(0);
+        SheetHead head = contract.isPresent()
+                ? new BookFinder(new Terms(contract.get(), decisions, column -> text -> true)).settledHead(own, false)
+                : GuessedSheets.blocks(own, decisions).get(0);
         return new Opened(Optional.empty(), MarkedSheets.grid(own), head.frame(), head.body(), head.columns());
     }
 
     private Opened ofText(Optional<DatasetContract> contract, Decisions decisions) throws IOException {
-        TextHead head = contract.isPresent() ? DeclaredHead.find(this::bytes, contract.get(), decisions) : TextHead.guess(this::bytes, CsvDialect.FIND_CHARSET, decisions);
-        return new Opened(Optional.of(head.text()), head.text().grid(1), head.frame(), head.columns().of(head.text().grid(head.frame().bodyLine())), FieldNames.of(head.frame()).places());
+        TextHead head = contract.isPresent()
+                ? DeclaredHead.find(this::bytes, contract.get(), decisions)
+                : TextHead.guess(this::bytes, CsvDialect.FIND_CHARSET, decisions);
+        return new Opened(
+                Optional.of(head.text()),
+                head.text().grid(1),
+                head.frame(),
+                head.columns().of(head.text().grid(head.frame().bodyLine())),
+                FieldNames.of(head.frame()).places());
     }
 
     private InputStream bytes() throws IOException {
@@ -116,9 +141,15 @@ record Page(String name, Container container, Container.Entry entry, Optional<Sh
     }
 
     private Opened withoutTable(List<Mark> marks) throws IOException {
-        String charset = Mark.Kind.CHARSET.among(marks).stream().map(Mark::value).findFirst().orElse("UTF-8");
-        Optional<TextSource> text = sheet.isPresent() ? Optional.empty()
-                : Optional.of(MarkedText.likeliest(new TextSource(this::bytes, charset, Syntax.of(CsvDialect.DEFAULT), CsvDialect.DEFAULT), marks));
+        String charset = Mark.Kind.CHARSET.among(marks).stream()
+                .map(Mark::value)
+                .findFirst()
+                .orElse("UTF-8");
+        Optional<TextSource> text = sheet.isPresent()
+                ? Optional.empty()
+                : Optional.of(MarkedText.likeliest(
+                        new TextSource(this::bytes, charset, Syntax.of(CsvDialect.DEFAULT), CsvDialect.DEFAULT),
+                        marks));
         Grid grid = text.isPresent() ? text.get().grid(1) : MarkedSheets.grid(decoded());
         Frame frame = Frame.of(Delimiters.head(grid), 0, 0);
         return new Opened(text, grid, frame, grid, FieldNames.of(frame).places());

@@ -1,26 +1,26 @@
 package io.landfall.engine.view;
 
-import java.util.ArrayList;
-import java.util.BitSet;
-import io.landfall.engine.layout.mark.BodyLine;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import io.landfall.contract.reading.LeftOut;
-import io.landfall.engine.layout.row.LineAccount;
-import io.landfall.contract.reading.Lines;
-import java.util.List;
-import java.util.Locale;
 import io.landfall.contract.internal.sheet.Mark;
-import java.util.Optional;
 import io.landfall.contract.internal.sheet.SheetRequest;
 import io.landfall.contract.internal.sheet.SheetView;
-import io.landfall.engine.layout.row.SkippedLines;
+import io.landfall.contract.internal.sheet.SheetView.Role;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
+import io.landfall.engine.layout.mark.BodyLine;
+import io.landfall.engine.layout.row.LineAccount;
+import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.format.csv.TextSource;
-import io.landfall.contract.internal.sheet.SheetView.Role;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Some lines of a page, each with its role in the layout that was found. */
 final class PageWindow {
@@ -56,19 +56,36 @@ final class PageWindow {
             width[0] = Math.min(MAX_COLUMNS, Math.max(width[0], row.extent()));
             boolean isHeader = row.line() >= lines.header() && headerRows[0]++ < lines.headerRows();
             if (row.line() >= request.from() && shown.size() < request.count() && shown.size() * width[0] < MAX_CELLS) {
-                shown.add(new SheetView.Line(row.line(), role(row.line(), isHeader),
-                        row.cells().stream().limit(Math.min(MAX_COLUMNS, row.extent())).map(Outcome::shortened).toList(),
-                        new BodyLine(row, false, false).depth(), row.marks().bold()));
+                shown.add(new SheetView.Line(
+                        row.line(),
+                        role(row.line(), isHeader),
+                        row.cells().stream()
+                                .limit(Math.min(MAX_COLUMNS, row.extent()))
+                                .map(Outcome::shortened)
+                                .toList(),
+                        new BodyLine(row, false, false).depth(),
+                        row.marks().bold()));
             }
             return true;
         });
-        return new SheetView.Window(name, page.text().map(TextSource::charset).orElse(""), page.text().map(text -> delimiter(text.syntax())).orElse(""),
-                IntStream.range(0, width[0]).mapToObj(field -> field < columnOfField.length && columnOfField[field] >= 0 ? columns.get(columnOfField[field]).title() : "").toList(),
-                shown, last[0], isPartial);
+        return new SheetView.Window(
+                name,
+                page.text().map(TextSource::charset).orElse(""),
+                page.text().map(text -> delimiter(text.syntax())).orElse(""),
+                IntStream.range(0, width[0])
+                        .mapToObj(field -> field < columnOfField.length && columnOfField[field] >= 0
+                                ? columns.get(columnOfField[field]).title()
+                                : "")
+                        .toList(),
+                shown,
+                last[0],
+                isPartial);
     }
 
     static String delimiter(Syntax syntax) {
-        return syntax.signs().isEmpty() ? syntax.kind().name().toLowerCase(Locale.ROOT) : String.valueOf(syntax.delimiter());
+        return syntax.signs().isEmpty()
+                ? syntax.kind().name().toLowerCase(Locale.ROOT)
+                : String.valueOf(syntax.delimiter());
     }
 
     private Role role(long line, boolean isHeader) {
@@ -76,21 +93,25 @@ final class PageWindow {
             return Role.UNREAD;
         }
         if (lines.headings().containsKey(String.valueOf(line))) {
-return Role.GROUP;
-}
-if (line < lines.body()) {
+            return Role.GROUP;
+        }
+        if (line < lines.body()) {
             return isHeader ? Role.HEADER : lines.header() == 0 || line < lines.header() ? Role.TITLE : Role.LEFT_OUT;
         }
         if (!skipped.contains(line)) {
             return rejected.get((int) line) ? Role.REJECTED : Role.DATA;
         }
-        if (is(line, LeftOut.Kind.GROUP_HEADING) || lines.groups().stream().anyMatch(spans -> spans.startsWith(line + "-") || spans.contains("," + line + "-"))) {
+        if (is(line, LeftOut.Kind.GROUP_HEADING)
+                || lines.groups().stream()
+                        .anyMatch(spans -> spans.startsWith(line + "-") || spans.contains("," + line + "-"))) {
             return Role.GROUP;
         }
         return is(line, LeftOut.Kind.SUBTOTAL) || is(line, LeftOut.Kind.TOTAL) ? Role.TOTAL : Role.LEFT_OUT;
     }
 
     private boolean is(long line, LeftOut.Kind kind) {
-        return account.has(line, kind) || lines.leftOut().stream().anyMatch(some -> some.kind() == kind && some.first().contains(line));
+        return account.has(line, kind)
+                || lines.leftOut().stream()
+                        .anyMatch(some -> some.kind() == kind && some.first().contains(line));
     }
 }

@@ -1,38 +1,45 @@
 package io.landfall.engine.view;
 
-import io.landfall.engine.draft.TitleEdits;
-import java.util.ArrayList;
-import io.landfall.contract.edit.Attribute;
-import io.landfall.contract.edit.Attributes;
-import io.landfall.engine.draft.ContractDraft;
-import io.landfall.contract.edit.ContractEditor;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.edit.Edits;
-import java.io.IOException;
 import io.landfall.contract.edit.InvalidEditException;
-import java.util.List;
-import java.util.Map;
 import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.internal.sheet.MarkWords;
-import io.landfall.engine.draft.MarkedDraft;
-import io.landfall.contract.message.Message;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
 import io.landfall.contract.internal.sheet.Pointing;
 import io.landfall.contract.internal.sheet.SheetRequest;
 import io.landfall.contract.internal.sheet.SheetView;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.draft.MarkedDraft;
+import io.landfall.engine.draft.TitleEdits;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /** The contract of a dataset, or the draft of a proposal, as pointings change it. */
 final class PointedContract {
     private static final String TITLE = "title:";
-    private static final Map<Pointing.Kind, TitleEdits.Role> ROLES = Map.of(Pointing.Kind.TITLE_COLUMN, TitleEdits.Role.COLUMN, Pointing.Kind.TITLE_DATE, TitleEdits.Role.DATE, Pointing.Kind.TITLE_SENDER, TitleEdits.Role.SENDER);
+    private static final Map<Pointing.Kind, TitleEdits.Role> ROLES = Map.of(
+            Pointing.Kind.TITLE_COLUMN,
+            TitleEdits.Role.COLUMN,
+            Pointing.Kind.TITLE_DATE,
+            TitleEdits.Role.DATE,
+            Pointing.Kind.TITLE_SENDER,
+            TitleEdits.Role.SENDER);
 
     private final SourceFile file;
     private final SheetRequest request;
@@ -48,7 +55,8 @@ final class PointedContract {
         this.request = request;
         this.document = request.contract().getBytes(StandardCharsets.UTF_8);
         this.dataset = document.length == 0 ? Optional.empty() : Optional.of(new Attributes(document));
-        this.saved = dataset.map(values -> values.contract().reading().marks()).orElseGet(() -> MarkedDraft.marks(request.edits()));
+        this.saved = dataset.map(values -> values.contract().reading().marks())
+                .orElseGet(() -> MarkedDraft.marks(request.edits()));
         this.marking = new Marking(pages, dataset.map(Attributes::contract), saved);
     }
 
@@ -60,11 +68,15 @@ final class PointedContract {
         try {
             if (dataset.isEmpty()) {
                 edits.addAll(changed);
-                ContractEditor editor = new ContractEditor(ContractDraft.marked(file, marks()).yaml().getBytes(StandardCharsets.UTF_8));
+                ContractEditor editor = new ContractEditor(
+                        ContractDraft.marked(file, marks()).yaml().getBytes(StandardCharsets.UTF_8));
                 MarkedDraft.apply(List.of(request.edits(), List.of(marks)), editor);
                 document = editor.document();
             } else if (!changed.isEmpty()) {
-                apply(Stream.concat(changed.stream(), new OtherColumns(dataset.get(), file, request.answers()).edits(marks()).stream()).toList());
+                apply(Stream.concat(
+                                changed.stream(),
+                                new OtherColumns(dataset.get(), file, request.answers()).edits(marks()).stream())
+                        .toList());
             }
         } catch (UnreadableFileException e) {
             return Outcome.refused(e.coded());
@@ -79,7 +91,14 @@ final class PointedContract {
             }
         }
         Attributes now = new Attributes(document);
-        return Outcome.of(now.contract(), file, request.answers(), dataset.stream().flatMap(before -> EditWords.between(before, now).stream()).map(change -> Message.of("mark.changes").with("change", change)).toList());
+        return Outcome.of(
+                now.contract(),
+                file,
+                request.answers(),
+                dataset.stream()
+                        .flatMap(before -> EditWords.between(before, now).stream())
+                        .map(change -> Message.of("mark.changes").with("change", change))
+                        .toList());
     }
 
     private void apply(List<Edit> more) {
@@ -88,7 +107,9 @@ final class PointedContract {
             Edits.apply(more, editor);
             document = editor.document();
             // All edits are saved in one step, in which none may name a column that another drops.
-            edits.removeIf(earlier -> more.stream().anyMatch(later -> later.column().equals(earlier.column()) && (later.set() == earlier.set() || (later.set() == Attribute.HEADER && later.isUnset()))));
+            edits.removeIf(earlier -> more.stream()
+                    .anyMatch(later -> later.column().equals(earlier.column())
+                            && (later.set() == earlier.set() || (later.set() == Attribute.HEADER && later.isUnset()))));
             edits.addAll(more);
         }
     }
@@ -105,8 +126,14 @@ final class PointedContract {
             throw new InvalidEditException(Message.of("mark.no-line"));
         }
         Page.Opened page = marking.page(pointing).open(contract(), marks());
-        return TitleEdits.of(document, page.grid().first(page.frame().titles().size() + 1, Integer.MAX_VALUE).stream().filter(row -> row.line() < page.frame().firstLine()).toList(),
-                pointing.lines().get(0), pointing.columns().get(0), role);
+        return TitleEdits.of(
+                document,
+                page.grid().first(page.frame().titles().size() + 1, Integer.MAX_VALUE).stream()
+                        .filter(row -> row.line() < page.frame().firstLine())
+                        .toList(),
+                pointing.lines().get(0),
+                pointing.columns().get(0),
+                role);
     }
 
     /** Drops a column, with the date and the senders that it gives. */
@@ -116,20 +143,26 @@ final class PointedContract {
             return List.of();
         }
         List<Edit> dropping = new ArrayList<>(List.of(Edit.of(column, Attribute.HEADER, "")));
-        if (now.of(Attribute.SERIES).to() instanceof ObjectNode series && series.path("dateColumn").asText().equals(column)) {
+        if (now.of(Attribute.SERIES).to() instanceof ObjectNode series
+                && series.path("dateColumn").asText().equals(column)) {
             dropping.add(Edit.of("", Attribute.SERIES, series.deepCopy().remove(List.of("date", "dateColumn"))));
         }
         if (now.of(Attribute.MONTH).text().equals(column)) {
             dropping.add(Edit.of("", Attribute.MONTH, ""));
         }
-        if (isUnsaved(column) && now.of(Attribute.SENDERS).to().findValuesAsText("column").contains(column)) {
-            dropping.add(dataset.map(before -> before.of(Attribute.SENDERS)).filter(before -> !before.isUnset()).orElse(Edit.of("", Attribute.SENDERS, "")));
+        if (isUnsaved(column)
+                && now.of(Attribute.SENDERS).to().findValuesAsText("column").contains(column)) {
+            dropping.add(dataset.map(before -> before.of(Attribute.SENDERS))
+                    .filter(before -> !before.isUnset())
+                    .orElse(Edit.of("", Attribute.SENDERS, "")));
         }
         return dropping;
     }
 
     private boolean isUnsaved(String column) {
-        return edits.stream().anyMatch(edit -> edit.set() == Attribute.FROM_TITLE && edit.column().equals(column));
+        return edits.stream()
+                .anyMatch(edit ->
+                        edit.set() == Attribute.FROM_TITLE && edit.column().equals(column));
     }
 
     /** Empty if the file can't be drafted. */
@@ -139,9 +172,16 @@ final class PointedContract {
 
     List<SheetView.MarkInForce> inForce() {
         List<SheetView.MarkInForce> all = new ArrayList<>();
-        marks().forEach(mark -> all.add(new SheetView.MarkInForce(mark.id(), MarkWords.of(mark), saved.contains(mark))));
-        contract().ifPresent(contract -> new TreeMap<>(contract.reading().fromTitle()).forEach((column, cell) -> all.add(new SheetView.MarkInForce(TITLE + column,
-                Message.of("mark.title").with("column", contract.titleOf(column)).with("cell", cell.shown()), !isUnsaved(column)))));
+        marks().forEach(mark ->
+                all.add(new SheetView.MarkInForce(mark.id(), MarkWords.of(mark), saved.contains(mark))));
+        contract()
+                .ifPresent(contract -> new TreeMap<>(contract.reading().fromTitle())
+                        .forEach((column, cell) -> all.add(new SheetView.MarkInForce(
+                                TITLE + column,
+                                Message.of("mark.title")
+                                        .with("column", contract.titleOf(column))
+                                        .with("cell", cell.shown()),
+                                !isUnsaved(column)))));
         return all;
     }
 

@@ -1,18 +1,19 @@
 package io.landfall.engine.view;
 
-import java.util.Arrays;
-import java.io.ByteArrayOutputStream;
-import io.landfall.format.source.BytesOriginal;
-import java.nio.channels.Channels;
-import io.landfall.format.container.Container;
-import io.landfall.format.source.ContentLimits;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.engine.inspection.ZipContent;
 import io.landfall.format.Formats;
+import io.landfall.format.container.Container;
+import io.landfall.format.source.BytesOriginal;
+import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.Original;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import io.landfall.format.source.Original;
+import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
-import io.landfall.engine.inspection.ZipContent;
+import java.util.Arrays;
+
 /** A file, or the first and last lines of a large text as a file of their own. */
 record ShownFile(Original original, boolean isPartial) {
     private static final int MAX_BYTES = 4 << 20;
@@ -41,7 +42,8 @@ record ShownFile(Original original, boolean isPartial) {
 
     private static byte[] tail(Original original) throws IOException {
         try (SeekableByteChannel channel = original.open()) {
-            return Channels.newInputStream(channel.position(original.length() - TAIL_BYTES)).readNBytes(TAIL_BYTES);
+            return Channels.newInputStream(channel.position(original.length() - TAIL_BYTES))
+                    .readNBytes(TAIL_BYTES);
         }
     }
 

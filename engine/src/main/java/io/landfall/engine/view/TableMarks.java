@@ -1,32 +1,33 @@
 package io.landfall.engine.view;
 
-import io.landfall.engine.layout.mark.BodyLine;
-import io.landfall.engine.layout.row.CellKind;
-import java.util.Collections;
-import java.util.Comparator;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.engine.layout.mark.FieldNames;
-import io.landfall.engine.layout.row.Frame;
-import java.io.IOException;
-import java.util.stream.IntStream;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.sheet.LinePattern;
-import java.util.List;
 import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.engine.layout.mark.MarkedHeader;
-import io.landfall.engine.layout.header.MarkedText;
-import io.landfall.contract.message.Message;
-import java.util.Optional;
 import io.landfall.contract.internal.sheet.Pointing;
-import io.landfall.format.record.Row;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.layout.header.MarkedText;
+import io.landfall.engine.layout.mark.BodyLine;
+import io.landfall.engine.layout.mark.FieldNames;
+import io.landfall.engine.layout.mark.MarkedHeader;
 import io.landfall.engine.layout.mark.Wording;
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.format.record.Row;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
 /** Adds the marks that say where the table of a page is. Each replaces those of its kind that this page has. */
 final class TableMarks {
     private static final int MAX_HEADER_ROWS = 20;
     private static final int MAX_NAMES = 50;
 
-/** So far below a header, equal ones are searched. */
-private static final int COMPARED_ROWS = 1_000;
+    /** So far below a header, equal ones are searched. */
+    private static final int COMPARED_ROWS = 1_000;
 
     private final Page page;
     private final Optional<DatasetContract> contract;
@@ -40,7 +41,13 @@ private static final int COMPARED_ROWS = 1_000;
 
     /** The first text of some rows that others lack; empty if there is none. */
     static String title(List<Row> rows, List<Row> others) {
-        return rows.stream().flatMap(row -> row.texts().stream()).limit(MAX_NAMES).map(Wording::general).filter(text -> Wording.hasLetters(text) && !Wording.of(text).isIn(others)).findFirst().orElse("");
+        return rows.stream()
+                .flatMap(row -> row.texts().stream())
+                .limit(MAX_NAMES)
+                .map(Wording::general)
+                .filter(text -> Wording.hasLetters(text) && !Wording.of(text).isIn(others))
+                .findFirst()
+                .orElse("");
     }
 
     private static <T> T last(List<T> list) {
@@ -54,31 +61,56 @@ private static final int COMPARED_ROWS = 1_000;
     void header(List<Long> lines, List<Integer> columns) throws IOException {
         long bottom = last(lines);
         List<Row> rows = MarkedHeader.searched(page.open(contract, marks).grid());
-        List<Integer> own = IntStream.range(0, rows.size()).filter(at -> rows.get(at).line() >= lines.get(0) && rows.get(at).line() <= bottom && rows.get(at).filled() > 0).boxed().toList();
+        List<Integer> own = IntStream.range(0, rows.size())
+                .filter(at -> rows.get(at).line() >= lines.get(0)
+                        && rows.get(at).line() <= bottom
+                        && rows.get(at).filled() > 0)
+                .boxed()
+                .toList();
         if (own.isEmpty() || last(own) - own.get(0) >= MAX_HEADER_ROWS) {
-            throw new InvalidEditException(Message.of("mark.wrong-header").with("rows", MAX_HEADER_ROWS).with("max", MarkedHeader.MAX_ROWS));
+            throw new InvalidEditException(Message.of("mark.wrong-header")
+                    .with("rows", MAX_HEADER_ROWS)
+                    .with("max", MarkedHeader.MAX_ROWS));
         }
         int from = own.get(0);
         int height = last(own) + 1 - from;
         List<String> all = Frame.of(rows, from, from + height).names();
-        List<String> names = IntStream.range(0, all.size()).filter(field -> columns.isEmpty() || (field >= columns.get(0) && field <= last(columns)))
-                .mapToObj(all::get).filter(name -> !name.isEmpty()).limit(MAX_NAMES).toList();
+        List<String> names = IntStream.range(0, all.size())
+                .filter(field -> columns.isEmpty() || (field >= columns.get(0) && field <= last(columns)))
+                .mapToObj(all::get)
+                .filter(name -> !name.isEmpty())
+                .limit(MAX_NAMES)
+                .toList();
         if (names.isEmpty()) {
             throw new InvalidEditException(Message.of("mark.no-line"));
         }
-        List<Integer> places = MarkedHeader.places(rows.subList(0, Math.min(rows.size(), from + COMPARED_ROWS)), Mark.ofHeader(names, height, MarkedHeader.MAX_ROWS, ""));
+        List<Integer> places = MarkedHeader.places(
+                rows.subList(0, Math.min(rows.size(), from + COMPARED_ROWS)),
+                Mark.ofHeader(names, height, MarkedHeader.MAX_ROWS, ""));
         int nth = places.indexOf(from);
-        String title = nth == 0 ? "" : title(MarkedHeader.above(rows, from).stream().filter(row -> row.filled() == 1).sorted(Comparator.comparingLong(Row::line).reversed()).toList(),
-                places.stream().filter(at -> at != from).flatMap(at -> MarkedHeader.above(rows, at).stream()).toList());
+        String title = nth == 0
+                ? ""
+                : title(
+                        MarkedHeader.above(rows, from).stream()
+                                .filter(row -> row.filled() == 1)
+                                .sorted(Comparator.comparingLong(Row::line).reversed())
+                                .toList(),
+                        places.stream()
+                                .filter(at -> at != from)
+                                .flatMap(at -> MarkedHeader.above(rows, at).stream())
+                                .toList());
         replaceHeader(rows, Mark.ofHeader(names, height > 1 ? height : 0, nth > 0 ? nth + 1 : 0, title));
     }
 
     void noHeader() throws IOException {
-        replaceHeader(MarkedHeader.searched(page.open(contract, marks).grid()), Mark.ofValue(Mark.Kind.NO_HEADER, "", ""));
+        replaceHeader(
+                MarkedHeader.searched(page.open(contract, marks).grid()), Mark.ofValue(Mark.Kind.NO_HEADER, "", ""));
     }
 
     private void replaceHeader(List<Row> rows, Mark header) {
-        marks.removeIf(mark -> mark.mark() == Mark.Kind.NO_HEADER || (mark.mark() == Mark.Kind.HEADER && !MarkedHeader.places(rows, mark).isEmpty()));
+        marks.removeIf(mark -> mark.mark() == Mark.Kind.NO_HEADER
+                || (mark.mark() == Mark.Kind.HEADER
+                        && !MarkedHeader.places(rows, mark).isEmpty()));
         marks.add(header);
     }
 
@@ -105,24 +137,40 @@ private static final int COMPARED_ROWS = 1_000;
     private boolean beginsWithHeader(Pointing range) throws IOException {
         Page.Opened opened = page.open(contract, marks);
         long top = range.lines().get(0);
-        if (MarkedText.frame(opened.grid(), marks).isPresent() || (top >= opened.frame().firstLine() && top < opened.frame().bodyLine())) {
+        if (MarkedText.frame(opened.grid(), marks).isPresent()
+                || (top >= opened.frame().firstLine() && top < opened.frame().bodyLine())) {
             return false;
         }
-        List<List<CellKind>> kinds = MarkedHeader.searched(opened.grid()).stream().filter(row -> row.line() >= top).limit(MAX_HEADER_ROWS)
-                .map(row -> IntStream.range(0, row.size()).filter(field -> range.columns().isEmpty() || (field >= range.columns().get(0) && field <= last(range.columns())))
-                        .mapToObj(field -> CellKind.of(row, field)).toList()).toList();
-        return kinds.stream().flatMap(List::stream).anyMatch(CellKind::isTyped) && Collections.frequency(kinds.get(0), CellKind.TEXT) > 1 && kinds.get(0).stream().noneMatch(CellKind::isTyped);
+        List<List<CellKind>> kinds = MarkedHeader.searched(opened.grid()).stream()
+                .filter(row -> row.line() >= top)
+                .limit(MAX_HEADER_ROWS)
+                .map(row -> IntStream.range(0, row.size())
+                        .filter(field -> range.columns().isEmpty()
+                                || (field >= range.columns().get(0) && field <= last(range.columns())))
+                        .mapToObj(field -> CellKind.of(row, field))
+                        .toList())
+                .toList();
+        return kinds.stream().flatMap(List::stream).anyMatch(CellKind::isTyped)
+                && Collections.frequency(kinds.get(0), CellKind.TEXT) > 1
+                && kinds.get(0).stream().noneMatch(CellKind::isTyped);
     }
 
     private void columns(int first, int last) throws IOException {
         Page.Opened opened = page.open(contract, marks);
         Frame frame = opened.frame();
         List<Row> rows = MarkedHeader.searched(opened.grid());
-        int from = (int) rows.stream().filter(row -> row.line() < frame.firstLine()).count();
-        FieldNames names = FieldNames.of(Frame.of(rows, from, from + frame.header().size()));
-        List<Integer> used = names.places().stream().filter(field -> field >= first && field <= last && rows.stream().skip(from).anyMatch(row -> !row.isBlank(field))).toList();
+        int from = (int)
+                rows.stream().filter(row -> row.line() < frame.firstLine()).count();
+        FieldNames names =
+                FieldNames.of(Frame.of(rows, from, from + frame.header().size()));
+        List<Integer> used = names.places().stream()
+                .filter(field -> field >= first
+                        && field <= last
+                        && rows.stream().skip(from).anyMatch(row -> !row.isBlank(field)))
+                .toList();
         String end = names.name(last(used));
-        marks.removeIf(mark -> mark.mark() == Mark.Kind.COLUMNS && mark.names().stream().allMatch(name -> names.field(name) >= 0));
+        marks.removeIf(mark ->
+                mark.mark() == Mark.Kind.COLUMNS && mark.names().stream().allMatch(name -> names.field(name) >= 0));
         marks.add(Mark.ofColumns(names.name(used.get(0)), end));
     }
 
@@ -133,10 +181,13 @@ private static final int COMPARED_ROWS = 1_000;
         }
         marks.removeAll(Mark.Kind.ROWS_AFTER.among(marks));
         ShownLines shown = ShownLines.of(page, contract, marks, chosen);
-        if (!shown.names().frame().header().isEmpty() && bottom < shown.names().frame().bodyLine()) {
+        if (!shown.names().frame().header().isEmpty()
+                && bottom < shown.names().frame().bodyLine()) {
             throw new InvalidEditException(Message.of("mark.outside").with("line", bottom));
         }
-        List<BodyLine> above = shown.lines().stream().filter(line -> line.number() < chosen.get(0)).toList();
+        List<BodyLine> above = shown.lines().stream()
+                .filter(line -> line.number() < chosen.get(0))
+                .toList();
         marks.add(above.isEmpty() ? ShownLines.FROM_START : Mark.ofLines(Mark.Kind.ROWS_AFTER, boundary(shown, above)));
     }
 
@@ -145,12 +196,14 @@ private static final int COMPARED_ROWS = 1_000;
         long end = last(chosen);
         marks.removeAll(Mark.Kind.ROWS_BEFORE.among(marks));
         ShownLines shown = ShownLines.of(page, contract, marks, chosen);
-        int rows = (int) shown.lines().stream().filter(line -> line.number() <= end).count();
+        int rows = (int)
+                shown.lines().stream().filter(line -> line.number() <= end).count();
         if (rows == 0) {
             throw new InvalidEditException(Message.of("mark.outside").with("line", end));
         }
         if (rows < shown.lines().size()) {
-            marks.add(Mark.ofLines(Mark.Kind.ROWS_BEFORE, boundary(shown, shown.lines().subList(0, rows + 1))));
+            marks.add(Mark.ofLines(
+                    Mark.Kind.ROWS_BEFORE, boundary(shown, shown.lines().subList(0, rows + 1))));
         } else if (insists) {
             marks.add(Mark.ofValue(Mark.Kind.ROWS_BEFORE, "", ""));
         }
@@ -159,9 +212,15 @@ private static final int COMPARED_ROWS = 1_000;
     /** A pattern that only the last of some lines fits. */
     private static LinePattern boundary(ShownLines shown, List<BodyLine> lines) {
         BodyLine line = last(lines);
-        return new Candidates(new ShownLines(shown.names(), lines), line).ofBoundary().stream()
-                .filter(like -> lines.stream().filter(BodyLine.test(like, shown.names())).findFirst().filter(found -> found.number() == line.number()).isPresent())
-                .findFirst()
-                .orElseThrow(() -> new InvalidEditException(Message.of("mark.no-difference").with("line", line.number())));
+        return new Candidates(new ShownLines(shown.names(), lines), line)
+                .ofBoundary().stream()
+                        .filter(like -> lines.stream()
+                                .filter(BodyLine.test(like, shown.names()))
+                                .findFirst()
+                                .filter(found -> found.number() == line.number())
+                                .isPresent())
+                        .findFirst()
+                        .orElseThrow(() -> new InvalidEditException(
+                                Message.of("mark.no-difference").with("line", line.number())));
     }
 }

@@ -1,21 +1,22 @@
 package io.landfall.engine.view;
 
-import java.util.Comparator;
-import io.landfall.format.container.Container;
-import io.landfall.format.source.ContentLimits;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.sheet.SheetRequest;
+import io.landfall.contract.internal.sheet.SheetView;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.format.container.Container;
+import io.landfall.format.sheet.Sheet;
+import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.Original;
+import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.landfall.format.source.Original;
-import io.landfall.contract.reading.Question;
-import io.landfall.format.sheet.Sheet;
-import io.landfall.contract.internal.sheet.SheetRequest;
-import io.landfall.contract.internal.sheet.SheetView;
-import io.landfall.engine.trial.ContractTrial.SourceFile;
-import io.landfall.format.source.UnreadableFileException;
+
 /** Shows a file as Landfall would read it if some pointings were saved. It changes nothing. */
 public final class ViewSheet {
     private static final SheetView.Window NO_LINES = new SheetView.Window("", "", "", List.of(), List.of(), 0, false);
@@ -36,24 +37,56 @@ public final class ViewSheet {
         try {
             ShownFile shown = ShownFile.of(file.original());
             try (Container container = Container.open(shown.original(), ContentLimits.DEFAULT)) {
-                return view(new SourceFile(file.name(), shown.original(), file.arrivedAt(), file.parameters(), file.hdfs()), Page.of(container), request, shown.isPartial());
+                return view(
+                        new SourceFile(file.name(), shown.original(), file.arrivedAt(), file.parameters(), file.hdfs()),
+                        Page.of(container),
+                        request,
+                        shown.isPartial());
             }
         } catch (UnreadableFileException e) {
-            return new SheetView(List.of(), NO_LINES, List.of(), List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.of(e.coded()));
+            return new SheetView(
+                    List.of(),
+                    NO_LINES,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(e.coded()));
         }
     }
 
-    private static SheetView view(SourceFile file, List<Page> pages, SheetRequest request, boolean isPartial) throws IOException {
+    private static SheetView view(SourceFile file, List<Page> pages, SheetRequest request, boolean isPartial)
+            throws IOException {
         PointedContract pointed = new PointedContract(file, pages, request);
         Outcome outcome = pointed.read();
         Optional<DatasetContract> contract = pointed.contract();
-        Optional<Page> page = pages.stream().max(Comparator.comparing((Page each) -> each.name().equals(request.sheet())).thenComparing(outcome::reads));
+        Optional<Page> page = pages.stream()
+                .max(Comparator.comparing((Page each) -> each.name().equals(request.sheet()))
+                        .thenComparing(outcome::reads));
         return new SheetView(
-                pages.stream().map(each -> new SheetView.Tab(each.name(), outcome.reads(each), each.sheet().filter(Sheet::isHidden).isPresent())).toList(),
-                page.isEmpty() ? NO_LINES : new PageWindow(page.get(), contract, pointed.marks(), outcome).of(page.get().name(), request, contract.map(DatasetContract::columns).orElse(List.of()), isPartial),
-                pointed.inForce(), pointed.edits(), pointed.problems(), outcome.result(),
+                pages.stream()
+                        .map(each -> new SheetView.Tab(
+                                each.name(),
+                                outcome.reads(each),
+                                each.sheet().filter(Sheet::isHidden).isPresent()))
+                        .toList(),
+                page.isEmpty()
+                        ? NO_LINES
+                        : new PageWindow(page.get(), contract, pointed.marks(), outcome)
+                                .of(
+                                        page.get().name(),
+                                        request,
+                                        contract.map(DatasetContract::columns).orElse(List.of()),
+                                        isPartial),
+                pointed.inForce(),
+                pointed.edits(),
+                pointed.problems(),
+                outcome.result(),
                 // No total agrees with a part of its rows.
-                outcome.questions().stream().filter(question -> !isPartial || question.kind() != Question.Kind.TOTAL).findFirst(),
+                outcome.questions().stream()
+                        .filter(question -> !isPartial || question.kind() != Question.Kind.TOTAL)
+                        .findFirst(),
                 outcome.refusal());
     }
 }

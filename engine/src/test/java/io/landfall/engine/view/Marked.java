@@ -1,24 +1,25 @@
 package io.landfall.engine.view;
 
-import java.util.stream.Collectors;
-import io.landfall.engine.draft.ContractDraft;
-import io.landfall.contract.edit.ContractEditor;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
-import java.io.IOException;
-import io.landfall.contract.json.Json;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import io.landfall.engine.draft.MarkedDraft;
 import io.landfall.contract.internal.sheet.Pointing;
 import io.landfall.contract.internal.sheet.SheetRequest;
 import io.landfall.contract.internal.sheet.SheetView;
-import java.nio.charset.StandardCharsets;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.landfall.contract.json.Json;
+import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.draft.MarkedDraft;
 import io.landfall.engine.layout.Reading;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** The view of a file, and the contract after its edits were saved. */
 record Marked(byte[] file, String before, SheetView view) {
@@ -40,7 +41,9 @@ record Marked(byte[] file, String before, SheetView view) {
     }
 
     static Marked dataset(String contract, byte[] file, Pointing... pointings) throws IOException {
-        SheetView view = ViewSheet.of(Reading.file("any.csv", file), new SheetRequest("any.csv", contract, List.of(), Map.of(), List.of(pointings), "", 1, 100));
+        SheetView view = ViewSheet.of(
+                Reading.file("any.csv", file),
+                new SheetRequest("any.csv", contract, List.of(), Map.of(), List.of(pointings), "", 1, 100));
         return new Marked(file, contract, Json.read(Json.bytes(view), SheetView.class));
     }
 
@@ -48,7 +51,11 @@ record Marked(byte[] file, String before, SheetView view) {
         assertThat(view.problems()).isEmpty();
         assertThat(view.refusal()).isEmpty();
         assertThat(view.question()).isEmpty();
-        ContractEditor editor = new ContractEditor(Reading.utf8(before.isEmpty() ? ContractDraft.marked(Reading.file("any.csv", file), MarkedDraft.marks(view.edits())).yaml() : before));
+        ContractEditor editor = new ContractEditor(Reading.utf8(
+                before.isEmpty()
+                        ? ContractDraft.marked(Reading.file("any.csv", file), MarkedDraft.marks(view.edits()))
+                                .yaml()
+                        : before));
         Edits.apply(Edit.parse(Json.text(view.edits())), editor);
         return new String(editor.document(), StandardCharsets.UTF_8);
     }
@@ -66,6 +73,10 @@ record Marked(byte[] file, String before, SheetView view) {
 
     /** The first letter of the role of each line; S for a total. */
     String roles() {
-        return view.window().lines().stream().map(line -> line.role() == SheetView.Role.TOTAL ? "S" : line.role().name().substring(0, 1)).collect(Collectors.joining());
+        return view.window().lines().stream()
+                .map(line -> line.role() == SheetView.Role.TOTAL
+                        ? "S"
+                        : line.role().name().substring(0, 1))
+                .collect(Collectors.joining());
     }
 }

@@ -1,33 +1,33 @@
 package io.landfall.engine.view;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.Charset;
-import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.FileFormat;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.internal.sheet.Pointing;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.internal.sheet.SheetView;
-import org.junit.jupiter.api.Test;
 import static io.landfall.engine.view.Marked.at;
 import static io.landfall.engine.view.Marked.text;
 import static io.landfall.engine.view.Marked.value;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.internal.sheet.Pointing;
 import io.landfall.contract.internal.sheet.Pointing.Kind;
+import io.landfall.contract.internal.sheet.SheetView;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.Reading;
 import io.landfall.engine.layout.WrittenBook;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.Arguments;
-import java.util.zip.GZIPOutputStream;
-import java.io.OutputStream;
 
 class ViewSheetTest {
-    private static final byte[] STOCK = text("Shop: Oslo//item,unit,n/East/fig,kg,12/nut,kg,31/West/oat,kg,4/Total,,47");
+    private static final byte[] STOCK =
+            text("Shop: Oslo//item,unit,n/East/fig,kg,12/nut,kg,31/West/oat,kg,4/Total,,47");
 
     private static String drafted(byte[] file) throws IOException {
         return Reading.draft(Reading.file("any.csv", file)).yaml();
@@ -48,7 +48,9 @@ class ViewSheetTest {
 
             assertThat(marked.roles()).isEqualTo("THGDDGDS");
             assertThat(marked.view().window().columns()).containsExactly("item", "unit", "n");
-            assertThat(marked.view().result().orElseThrow().columns()).extracting(SheetView.ResultColumn::sum).startsWith("", "", "47");
+            assertThat(marked.view().result().orElseThrow().columns())
+                    .extracting(SheetView.ResultColumn::sum)
+                    .startsWith("", "", "47");
             assertThat(marked.view().edits()).isEmpty();
         }
     }
@@ -62,7 +64,9 @@ class ViewSheetTest {
         assertThat(waiting.roles()).isEqualTo("HDDS");
         assertThat(refused.view().refusal()).isPresent();
         assertThat(refused.roles()).isEqualTo("UU");
-        assertThat(Marked.dataset(drafted(STOCK), text("item,unit,n/fig,kg,1/nut,kg,2x/oat,kg,5")).roles()).isEqualTo("HDRD");
+        assertThat(Marked.dataset(drafted(STOCK), text("item,unit,n/fig,kg,1/nut,kg,2x/oat,kg,5"))
+                        .roles())
+                .isEqualTo("HDRD");
     }
 
     @Test
@@ -80,9 +84,14 @@ class ViewSheetTest {
 
     @Test
     void aDatasetGetsColumnsForGroupsAndTitleCells() throws IOException {
-        Marked marked = Marked.dataset(drafted(STOCK), STOCK, at(Kind.GROUP, 4), new Pointing(Kind.TITLE_COLUMN, "", List.of(1L), List.of(0), ""));
+        Marked marked = Marked.dataset(
+                drafted(STOCK),
+                STOCK,
+                at(Kind.GROUP, 4),
+                new Pointing(Kind.TITLE_COLUMN, "", List.of(1L), List.of(0), ""));
 
-        assertThat(marked.next(text("Stock//Shop: Rome/item,unit,n/Coast/tea,kg,2/Total,,2"))).containsExactly("tea|kg|2|Coast|Rome");
+        assertThat(marked.next(text("Stock//Shop: Rome/item,unit,n/Coast/tea,kg,2/Total,,2")))
+                .containsExactly("tea|kg|2|Coast|Rome");
     }
 
     @Test
@@ -94,7 +103,10 @@ class ViewSheetTest {
         assertThat(marked.next(file)).containsExactly("fig|1", "nut|2");
         assertThat(Reading.of(marked.contract(), file, Map.of()).notes()).anyMatch(note -> note.contains("sample"));
         assertThat(Marked.dataset(marked.yaml(), file, unmark).next(file)).hasSize(3);
-        assertThat(Marked.dataset(drafted(file), file, at(Kind.NO_DATA, 3), unmark).view().edits()).isEmpty();
+        assertThat(Marked.dataset(drafted(file), file, at(Kind.NO_DATA, 3), unmark)
+                        .view()
+                        .edits())
+                .isEmpty();
     }
 
     @Test
@@ -121,21 +133,35 @@ class ViewSheetTest {
     void aRefusedHeaderNamesTheColumnsInTheirOrder() throws IOException {
         byte[] file = text("towar,miara,ile/fig,kg,5");
 
-        assertThat(Marked.dataset(drafted(STOCK), file, at(Kind.HEADER, 1)).next(file)).containsExactly("fig|kg|5");
+        assertThat(Marked.dataset(drafted(STOCK), file, at(Kind.HEADER, 1)).next(file))
+                .containsExactly("fig|kg|5");
     }
 
     @Test
     void aRangeChoosesOneOfTwoTablesSideBySide() throws IOException {
-        Marked marked = Marked.proposal(text("item,n,item,n/fig,1,tea,5/nut,2,oat,7/rye,4,,"), new Pointing(Kind.RANGE, "", List.of(1L, 3L), List.of(2, 3), ""));
+        Marked marked = Marked.proposal(
+                text("item,n,item,n/fig,1,tea,5/nut,2,oat,7/rye,4,,"),
+                new Pointing(Kind.RANGE, "", List.of(1L, 3L), List.of(2, 3), ""));
 
-        assertThat(marked.next(text("May/item,n,item,n/fig,1,yam,6/,,ice,8/,,oil,3"))).containsExactly("yam|6", "ice|8", "oil|3");
-        assertThat(marked.next(new WrittenBook().sheet("A").row("", "item", "n", "item", "n").row("", "fig", 1, "yam", 6).row("", "nut", 2).as(FileFormat.XLSX))).containsExactly("yam|6");
+        assertThat(marked.next(text("May/item,n,item,n/fig,1,yam,6/,,ice,8/,,oil,3")))
+                .containsExactly("yam|6", "ice|8", "oil|3");
+        assertThat(marked.next(new WrittenBook()
+                        .sheet("A")
+                        .row("", "item", "n", "item", "n")
+                        .row("", "fig", 1, "yam", 6)
+                        .row("", "nut", 2)
+                        .as(FileFormat.XLSX)))
+                .containsExactly("yam|6");
     }
 
     @Test
     void charsetAndDelimiterHoldUnlessAFileContradictsThem() throws IOException {
         Charset greek = Charset.forName("windows-1253");
-        Marked marked = Marked.proposal("item!n\nΝότος\nσύκο, a!1\nτσάι, b!2\n".getBytes(greek), value(Kind.CHARSET, "windows-1253"), value(Kind.DELIMITER, "!"), at(Kind.GROUP, 2));
+        Marked marked = Marked.proposal(
+                "item!n\nΝότος\nσύκο, a!1\nτσάι, b!2\n".getBytes(greek),
+                value(Kind.CHARSET, "windows-1253"),
+                value(Kind.DELIMITER, "!"),
+                at(Kind.GROUP, 2));
 
         assertThat(marked.next("item!n\nΔύση\nρύζι!4\n".getBytes(greek))).containsExactly("ρύζι|4|Δύση");
         assertThat(marked.next(text("item,n/ρύζι,4"))).containsExactly("ρύζι|4|");
@@ -148,8 +174,10 @@ class ViewSheetTest {
     @ParameterizedTest
     @CsvSource({"ONLY_SHEET,Two", "LEAVE_SHEET,One"})
     void aSheetIsFoundByItsTitleUnderAnotherName(Kind kind, String name) throws IOException {
-        byte[] march = sheet(sheet(new WrittenBook(), "One", "Ordered in March", 1), "Two", "Sold in March", 5).as(FileFormat.XLSX);
-        byte[] april = sheet(sheet(new WrittenBook(), "One", "Sold in April", 7), "Other", "Ordered in April", 2).as(FileFormat.XLSX);
+        byte[] march = sheet(sheet(new WrittenBook(), "One", "Ordered in March", 1), "Two", "Sold in March", 5)
+                .as(FileFormat.XLSX);
+        byte[] april = sheet(sheet(new WrittenBook(), "One", "Sold in April", 7), "Other", "Ordered in April", 2)
+                .as(FileFormat.XLSX);
         Marked marked = Marked.proposal(march, new Pointing(kind, name, List.of(), List.of(), ""));
 
         assertThat(marked.view().sheets()).extracting(SheetView.Tab::read).containsExactly(false, true);
@@ -158,16 +186,34 @@ class ViewSheetTest {
 
     @Test
     void anEntryOfAZipCanBeLeftOut() throws IOException {
-        Marked marked = Marked.proposal(Reading.zip(Map.of("plan-03.csv", text("item,n/fig,1"), "sold-03.csv", text("item,n/fig,2"))), new Pointing(Kind.LEAVE_SHEET, "plan-03.csv", List.of(), List.of(), ""));
+        Marked marked = Marked.proposal(
+                Reading.zip(Map.of("plan-03.csv", text("item,n/fig,1"), "sold-03.csv", text("item,n/fig,2"))),
+                new Pointing(Kind.LEAVE_SHEET, "plan-03.csv", List.of(), List.of(), ""));
 
-        assertThat(marked.next(Reading.zip(Map.of("plan-04.csv", text("item,n/fig,3"), "sold-04.csv", text("item,n/fig,4"))))).containsExactly("fig|4");
+        assertThat(marked.next(
+                        Reading.zip(Map.of("plan-04.csv", text("item,n/fig,3"), "sold-04.csv", text("item,n/fig,4")))))
+                .containsExactly("fig|4");
     }
 
     @Test
     void aPointingThatCannotHoldIsExplained() throws IOException {
-        SheetView view = Marked.proposal(STOCK, value(Kind.CHARSET, "no such"), value(Kind.DELIMITER, "|"), at(Kind.HEADER, 99), at(Kind.LAST_ROW), at(Kind.GROUP, 1)).view();
+        SheetView view = Marked.proposal(
+                        STOCK,
+                        value(Kind.CHARSET, "no such"),
+                        value(Kind.DELIMITER, "|"),
+                        at(Kind.HEADER, 99),
+                        at(Kind.LAST_ROW),
+                        at(Kind.GROUP, 1))
+                .view();
 
-        assertThat(view.problems()).extracting(Message::code).containsExactly("mark.wrong-charset", "mark.wrong-delimiter", "mark.wrong-header", "mark.no-line", "mark.outside");
+        assertThat(view.problems())
+                .extracting(Message::code)
+                .containsExactly(
+                        "mark.wrong-charset",
+                        "mark.wrong-delimiter",
+                        "mark.wrong-header",
+                        "mark.no-line",
+                        "mark.outside");
         assertThat(view.edits()).isEmpty();
     }
 }

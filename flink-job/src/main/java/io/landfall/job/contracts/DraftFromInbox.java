@@ -1,14 +1,11 @@
 package io.landfall.job.contracts;
 
-import java.util.ArrayList;
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.engine.draft.MarkedDraft;
 import io.landfall.contract.dataset.ArrivalRules.Folder;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.edit.ContractEditor;
-import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.preset.NewProperties;
 import io.landfall.contract.internal.proposal.Survey;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
@@ -16,6 +13,7 @@ import io.landfall.engine.draft.ChosenAnswers;
 import io.landfall.engine.draft.ContractDraft;
 import io.landfall.engine.draft.FolderTables;
 import io.landfall.engine.draft.FolderTables.Kind;
+import io.landfall.engine.draft.MarkedDraft;
 import io.landfall.engine.draft.ProposedHeaders;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.UnreadableFileException;
@@ -25,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +70,13 @@ public final class DraftFromInbox {
         }
 
         /** The kind with most of a proposal's files. */
-Optional<Kind> kindOf(ProposedContract proposed) {
-return tables.kinds().stream().filter(each -> shared(each, proposed) > 0).max(Comparator.comparingLong(each -> shared(each, proposed)));
-}
+        Optional<Kind> kindOf(ProposedContract proposed) {
+            return tables.kinds().stream()
+                    .filter(each -> shared(each, proposed) > 0)
+                    .max(Comparator.comparingLong(each -> shared(each, proposed)));
+        }
 
-/** The paths below the folder of the files of all other kinds and datasets. */
+        /** The paths below the folder of the files of all other kinds and datasets. */
         List<String> foreign(Kind kind) {
             return Stream.concat(
                             files.claimed().stream(),
@@ -101,21 +102,33 @@ return tables.kinds().stream().filter(each -> shared(each, proposed) > 0).max(Co
     }
 
     /** Reads the files that wait with the one at a path below the inbox. Those of a proposal with marks are read with them. */
-Read read(String path, List<ProposedContract> proposals, Instant arrivedAt) throws IOException {
+    Read read(String path, List<ProposedContract> proposals, Instant arrivedAt) throws IOException {
         WaitingFiles files =
                 WaitingFiles.around(inbox, path, contracts.latest().byDataset().values());
         List<SourceFile> rest = new ArrayList<>(files.sources(arrivedAt));
-List<Kind> kinds = new ArrayList<>();
-for (ProposedContract proposed : proposals) {
-List<Mark> marks = MarkedDraft.marks(proposed.edits().stream().flatMap(List::stream).toList());
-if (!marks.isEmpty() && rest.stream().map(file -> files.file(file).path()).anyMatch(Set.copyOf(proposed.paths())::contains)) {
-new Read(files, FolderTables.read(rest, marks)).kindOf(proposed).ifPresent(kinds::add);
-kinds.forEach(kind -> rest.removeAll(Set.copyOf(kind.files())));
-}
-}
-FolderTables plain = FolderTables.read(rest);
-kinds.addAll(plain.kinds());
-return new Read(files, new FolderTables(kinds, plain.unfit().stream().filter(file -> kinds.isEmpty() || !plain.others().contains(file.name())).toList(), plain.others()));
+        List<Kind> kinds = new ArrayList<>();
+        for (ProposedContract proposed : proposals) {
+            List<Mark> marks = MarkedDraft.marks(
+                    proposed.edits().stream().flatMap(List::stream).toList());
+            if (!marks.isEmpty()
+                    && rest.stream()
+                            .map(file -> files.file(file).path())
+                            .anyMatch(Set.copyOf(proposed.paths())::contains)) {
+                new Read(files, FolderTables.read(rest, marks)).kindOf(proposed).ifPresent(kinds::add);
+                kinds.forEach(kind -> rest.removeAll(Set.copyOf(kind.files())));
+            }
+        }
+        FolderTables plain = FolderTables.read(rest);
+        kinds.addAll(plain.kinds());
+        return new Read(
+                files,
+                new FolderTables(
+                        kinds,
+                        plain.unfit().stream()
+                                .filter(file ->
+                                        kinds.isEmpty() || !plain.others().contains(file.name()))
+                                .toList(),
+                        plain.others()));
     }
 
     /**

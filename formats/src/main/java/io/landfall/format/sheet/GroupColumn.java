@@ -27,19 +27,22 @@ final class GroupColumn {
         for (String span : spans.split(",", -1)) {
             String[] ends = span.split("-", -1);
             lastLines.put(Integer.valueOf(ends[0]), Integer.valueOf(ends[1]));
-if (headings.containsKey(ends[0])) {
-name = headings.get(ends[0]).getBytes(StandardCharsets.UTF_8);
-lastLine = Integer.parseInt(ends[1]);
-}
+            if (headings.containsKey(ends[0])) {
+                name = headings.get(ends[0]).getBytes(StandardCharsets.UTF_8);
+                lastLine = Integer.parseInt(ends[1]);
+            }
         }
     }
 
     /** Those of a contract for whose levels a table has groups. */
     static List<GroupColumn> of(DatasetContract contract, Table table) {
-        
+
         return contract.reading().fromGroup().entrySet().stream()
                 .filter(each -> !table.lines().groupsAt(each.getValue()).isEmpty())
-                .map(each -> new GroupColumn(contract.indexOf(each.getKey()), table.lines().groupsAt(each.getValue()), table.lines().headings()))
+                .map(each -> new GroupColumn(
+                        contract.indexOf(each.getKey()),
+                        table.lines().groupsAt(each.getValue()),
+                        table.lines().headings()))
                 .toList();
     }
 

@@ -1,11 +1,11 @@
 package io.landfall.contract.internal.preset;
 
-import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.Summaries;
 import io.landfall.contract.internal.title.TitleCell;
@@ -48,8 +48,8 @@ public final class NewProperties {
             found.add(TitleCell.PROPERTY);
         }
         if (!contract.reading().marks().isEmpty()) {
-found.add(Mark.PROPERTY);
-}
-return found;
+            found.add(Mark.PROPERTY);
+        }
+        return found;
     }
 }

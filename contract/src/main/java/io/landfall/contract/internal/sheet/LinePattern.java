@@ -3,11 +3,12 @@ package io.landfall.contract.internal.sheet;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Locale;
-import com.fasterxml.jackson.annotation.Nulls;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /**
  * What some lines have in common. All conditions that are given must hold. In texts, {@code #} stands for digits or the name of a
  * month. A column is named by its header: {@code Sum}, {@code Sum [2]} for the second of that name, or {@code [3]} for the third field.
@@ -17,9 +18,18 @@ import java.util.stream.Stream;
  * @param empty the columns without a value
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record LinePattern(@JsonSetter(nulls = Nulls.AS_EMPTY) String in, @JsonSetter(nulls = Nulls.AS_EMPTY) String text, @JsonSetter(nulls = Nulls.AS_EMPTY) String starts, @JsonSetter(nulls = Nulls.AS_EMPTY) String ends, @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> empty, Optional<Integer> outline, Optional<Integer> indent, @JsonSetter(nulls = Nulls.AS_EMPTY) List<Trait> traits) {
+public record LinePattern(
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String in,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String text,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String starts,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String ends,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> empty,
+        Optional<Integer> outline,
+        Optional<Integer> indent,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Trait> traits) {
     /** Fits every line. */
-    public static final LinePattern ANY = new LinePattern("", "", "", "", List.of(), Optional.empty(), Optional.empty(), List.of());
+    public static final LinePattern ANY =
+            new LinePattern("", "", "", "", List.of(), Optional.empty(), Optional.empty(), List.of());
 
     /** Copies the lists. */
     public LinePattern {
@@ -31,7 +41,7 @@ public record LinePattern(@JsonSetter(nulls = Nulls.AS_EMPTY) String in, @JsonSe
     public enum Trait {
         BOLD,
         NOT_BOLD,
-INDENTED,
+        INDENTED,
         /** Its first words have no small letters. */
         CAPITALS,
         /** Its first filled cell is a label, unless it stands alone in a later column. */
@@ -56,7 +66,15 @@ INDENTED,
 
     /** The same with one more trait. */
     public LinePattern with(Trait trait) {
-        return new LinePattern(in, text, starts, ends, empty, outline, indent, Stream.concat(traits.stream(), Stream.of(trait)).toList());
+        return new LinePattern(
+                in,
+                text,
+                starts,
+                ends,
+                empty,
+                outline,
+                indent,
+                Stream.concat(traits.stream(), Stream.of(trait)).toList());
     }
 
     /** For people, such as {@code Sum of…}; empty if any label fits. */

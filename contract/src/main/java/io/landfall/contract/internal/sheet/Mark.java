@@ -1,15 +1,16 @@
 package io.landfall.contract.internal.sheet;
 
-import java.nio.charset.Charset;
-import io.landfall.contract.json.Json;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.json.Json;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
-import com.fasterxml.jackson.annotation.Nulls;
 import java.util.Optional;
+
 /**
  * What a person said about the layout of a dataset's files: an item of {@code landfall.marks}. It names content, not places.
  *
@@ -22,14 +23,23 @@ import java.util.Optional;
  * @param sums the columns in which subtotals or groups have the sums of their rows
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-public record Mark(Kind mark, @JsonSetter(nulls = Nulls.AS_EMPTY) String value, @JsonSetter(nulls = Nulls.AS_EMPTY) String title, @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> names, int rows, int nth, Optional<LinePattern> like, int level, @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> sums) {
+public record Mark(
+        Kind mark,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String value,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String title,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> names,
+        int rows,
+        int nth,
+        Optional<LinePattern> like,
+        int level,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> sums) {
     /** The property of the contract. */
     public static final String PROPERTY = "landfall.marks";
 
     /** The value of a group whose first name stands above the header, which each further group repeats. */
-public static final String ABOVE_HEADER = "above-header";
+    public static final String ABOVE_HEADER = "above-header";
 
-/** Copies the lists. */
+    /** Copies the lists. */
     public Mark {
         names = List.copyOf(names);
         sums = List.copyOf(sums);
@@ -37,7 +47,20 @@ public static final String ABOVE_HEADER = "above-header";
 
     /** What is marked. */
     public enum Kind {
-        READ_SHEET, ONLY_SHEET, LEAVE_SHEET, CHARSET, DELIMITER, HEADER, NO_HEADER, COLUMNS, ROWS_AFTER, ROWS_BEFORE, SUBTOTAL, GROUP, NO_DATA, DATA;
+        READ_SHEET,
+        ONLY_SHEET,
+        LEAVE_SHEET,
+        CHARSET,
+        DELIMITER,
+        HEADER,
+        NO_HEADER,
+        COLUMNS,
+        ROWS_AFTER,
+        ROWS_BEFORE,
+        SUBTOTAL,
+        GROUP,
+        NO_DATA,
+        DATA;
 
         /** Its name in contracts. */
         @JsonValue
@@ -82,25 +105,29 @@ public static final String ABOVE_HEADER = "above-header";
     }
 
     /** The same with another value. */
-public Mark withValue(String other) {
-return new Mark(mark, other, title, names, rows, nth, like, level, sums);
-}
+    public Mark withValue(String other) {
+        return new Mark(mark, other, title, names, rows, nth, like, level, sums);
+    }
 
-/** The same with other columns of sums. */
+    /** The same with other columns of sums. */
     public Mark withSums(List<String> columns) {
         return new Mark(mark, value, title, names, rows, nth, like, level, columns);
     }
 
     /** Equal for marks of the same content. */
     public String id() {
-        return mark.word() + "-" + Integer.toHexString(Json.text(mark.isOfLines() ? like : this).hashCode());
+        return mark.word() + "-"
+                + Integer.toHexString(Json.text(mark.isOfLines() ? like : this).hashCode());
     }
 
     /** Whether it has what its kind needs. */
     public boolean hasContent() {
         return switch (mark) {
             case READ_SHEET, ONLY_SHEET, LEAVE_SHEET -> !value.isEmpty() || !title.isEmpty();
-            case CHARSET -> value.matches("[A-Za-z0-9][\\w.:+-]*") && Charset.isSupported(value) && keepsAscii(Charset.forName(value));
+            case CHARSET ->
+                value.matches("[A-Za-z0-9][\\w.:+-]*")
+                        && Charset.isSupported(value)
+                        && keepsAscii(Charset.forName(value));
             case DELIMITER -> value.matches("spaces|aligned|[\\p{Punct}\t&&[^\"]]");
             case HEADER -> !names.isEmpty();
             case COLUMNS -> names.size() == 2;
@@ -112,7 +139,9 @@ return new Mark(mark, other, title, names, rows, nth, like, level, sums);
     /** Texts are split as bytes. */
     private static boolean keepsAscii(Charset charset) {
         return charset.name().matches("UTF-(8|16.*)")
-                || (charset.canEncode() && charset.newEncoder().maxBytesPerChar() == 1 && ",".getBytes(charset)[0] == ',');
+                || (charset.canEncode()
+                        && charset.newEncoder().maxBytesPerChar() == 1
+                        && ",".getBytes(charset)[0] == ',');
     }
 
     /**
@@ -121,6 +150,8 @@ return new Mark(mark, other, title, names, rows, nth, like, level, sums);
      * @throws java.io.UncheckedIOException if it is no list of marks
      */
     public static List<Mark> listOf(JsonNode value) {
-        return value.valueStream().map(item -> Json.read(item.toString(), Mark.class)).toList();
+        return value.valueStream()
+                .map(item -> Json.read(item.toString(), Mark.class))
+                .toList();
     }
 }

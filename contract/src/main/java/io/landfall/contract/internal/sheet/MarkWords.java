@@ -1,10 +1,11 @@
 package io.landfall.contract.internal.sheet;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Syntax;
+import java.util.ArrayList;
+import java.util.List;
+
 /** Describes marks for people. */
 public final class MarkWords {
     private static final int MAX_NAMED = 6;
@@ -20,12 +21,26 @@ public final class MarkWords {
             case ONLY_SHEET -> Message.of("mark.only-sheet").with("sheet", value);
             case LEAVE_SHEET -> Message.of("mark.leave-sheet").with("sheet", value);
             case CHARSET -> Message.of("mark.charset").with("charset", value);
-            case DELIMITER -> Message.of("mark.delimiter").with("delimiter", Syntax.ofText(value.length() == 1 ? Syntax.Kind.DELIMITED : Syntax.Kind.SPACES, value).inWords());
+            case DELIMITER ->
+                Message.of("mark.delimiter")
+                        .with(
+                                "delimiter",
+                                Syntax.ofText(value.length() == 1 ? Syntax.Kind.DELIMITED : Syntax.Kind.SPACES, value)
+                                        .inWords());
             case HEADER -> Message.of("mark.header").with("names", Phrases.first(mark.names(), MAX_NAMED));
             case NO_HEADER -> Message.of("mark.no-header");
-            case COLUMNS -> Message.of("mark.columns").with("first", mark.names().get(0)).with("last", mark.names().get(1));
-            case ROWS_AFTER -> like.isEmpty() ? Message.of("mark.from-start") : Message.of("mark.rows-after").with("like", like);
-            case ROWS_BEFORE -> like.isEmpty() ? Message.of("mark.to-end") : Message.of("mark.rows-before").with("like", like);
+            case COLUMNS ->
+                Message.of("mark.columns")
+                        .with("first", mark.names().get(0))
+                        .with("last", mark.names().get(1));
+            case ROWS_AFTER ->
+                like.isEmpty()
+                        ? Message.of("mark.from-start")
+                        : Message.of("mark.rows-after").with("like", like);
+            case ROWS_BEFORE ->
+                like.isEmpty()
+                        ? Message.of("mark.to-end")
+                        : Message.of("mark.rows-before").with("like", like);
             case SUBTOTAL -> Message.of("mark.subtotal").with("like", like);
             case GROUP -> Message.of("mark.group").with("like", like);
             case NO_DATA -> Message.of("mark.no-data").with("like", like);
@@ -36,7 +51,12 @@ public final class MarkWords {
     private static Message of(LinePattern like) {
         List<Message> words = new ArrayList<>();
         if (!like.label().isEmpty()) {
-            words.add(like.in().isEmpty() ? Message.of("mark.text").with("text", like.label()) : Message.of("mark.text-in").with("text", like.label()).with("column", like.in()));
+            words.add(
+                    like.in().isEmpty()
+                            ? Message.of("mark.text").with("text", like.label())
+                            : Message.of("mark.text-in")
+                                    .with("text", like.label())
+                                    .with("column", like.in()));
         } else if (!like.in().isEmpty()) {
             words.add(Message.of("mark.filled").with("column", like.in()));
         }
@@ -54,7 +74,7 @@ public final class MarkWords {
             case BOLD -> Message.of("mark.bold");
             case NOT_BOLD -> Message.of("mark.not-bold");
             case INDENTED -> Message.of("mark.indented");
-case CAPITALS -> Message.of("mark.capitals");
+            case CAPITALS -> Message.of("mark.capitals");
             case NUMBERS -> Message.of("mark.numbers");
             case NO_NUMBERS -> Message.of("mark.no-numbers");
             case AFTER_GAP -> Message.of("mark.after-gap");

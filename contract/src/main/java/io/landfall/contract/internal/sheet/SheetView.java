@@ -27,10 +27,10 @@ public record SheetView(
         Optional<Result> result,
         Optional<Question> question,
         Optional<Message> refusal) {
-/** JSON without a refusal is read as an empty message. */
-public SheetView {
-refusal = refusal.flatMap(Message::ifAny);
-}
+    /** JSON without a refusal is read as an empty message. */
+    public SheetView {
+        refusal = refusal.flatMap(Message::ifAny);
+    }
 
     /** A sheet, and whether rows are read from it. */
     public record Tab(String name, boolean read, boolean hidden) {}

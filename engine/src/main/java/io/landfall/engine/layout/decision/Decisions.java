@@ -1,8 +1,7 @@
 package io.landfall.engine.layout.decision;
 
-import io.landfall.contract.internal.sheet.Mark;
-import java.util.function.Predicate;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;
@@ -24,13 +23,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Decides what a file leaves open, and collects what people should know about the file. */
 public final class Decisions {
     /** The answer that doubtful lines or sheets are read. */
-public static final String KEEP = "keep";
+    public static final String KEEP = "keep";
 
-private static final int MAX_SHOWN = 60;
+    private static final int MAX_SHOWN = 60;
     private static final int MAX_LISTED = 20;
 
     private final Map<String, String> answers;
@@ -44,8 +44,8 @@ private static final int MAX_SHOWN = 60;
     private final Surroundings surroundings;
     private Watcher watcher = (header, rows, columnOfField) -> {};
     private final List<Predicate<Question>> kept = new ArrayList<>();
-private List<Mark> marks = List.of();
-private String sheet = "";
+    private List<Mark> marks = List.of();
+    private String sheet = "";
     private boolean sealedByRelease1;
     private boolean hasDecided;
 
@@ -86,21 +86,21 @@ private String sheet = "";
     }
 
     public List<Mark> marks() {
-return marks;
-}
+        return marks;
+    }
 
-/** These decisions, with what people said about the layout. */
-public Decisions marked(List<Mark> given) {
-marks = List.copyOf(given);
-return this;
-}
+    /** These decisions, with what people said about the layout. */
+    public Decisions marked(List<Mark> given) {
+        marks = List.copyOf(given);
+        return this;
+    }
 
-/** Answers some questions with {@link #KEEP}, since a mark says that what they are about is read. */
-public void keep(Predicate<Question> questions) {
-kept.add(questions);
-}
+    /** Answers some questions with {@link #KEEP}, since a mark says that what they are about is read. */
+    public void keep(Predicate<Question> questions) {
+        kept.add(questions);
+    }
 
-public Watcher watcher() {
+    public Watcher watcher() {
         return watcher;
     }
 
@@ -154,9 +154,9 @@ public Watcher watcher() {
 
     private String decide(Question question, String unasked, boolean onlyWarns) throws UnreadableFileException {
         hasDecided = true;
-if (kept.stream().anyMatch(questions -> questions.test(question))) {
-return KEEP;
-}
+        if (kept.stream().anyMatch(questions -> questions.test(question))) {
+            return KEEP;
+        }
         Optional<Choice> given = choice(question, answers.getOrDefault(question.id(), ""));
         if (given.isEmpty() && onlyWarns) {
             note(Message.of("reading.assumed")
@@ -188,7 +188,7 @@ return KEEP;
         Decisions copy = new Decisions(answers, Asker.ASSUME, surroundings);
         copy.sealedByRelease1 = sealedByRelease1;
         copy.kept.addAll(kept);
-return copy.marked(marks);
+        return copy.marked(marks);
     }
 
     /** Whether nothing was decided or noted. */

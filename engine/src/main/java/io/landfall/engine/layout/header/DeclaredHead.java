@@ -1,11 +1,11 @@
 package io.landfall.engine.layout.header;
 
-import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -89,33 +89,42 @@ public final class DeclaredHead {
                                     .with("declared", declared.syntax().inWords()));
         }
         return new TextHead(
-                head.text(),
-                frame,
-                head.firstLine(),
-                contract.format() == FileFormat.CSV
-                        && (syntax.signs().isEmpty() || syntax.delimiter() == csv.delimiter())).marked(decisions);
-}
+                        head.text(),
+                        frame,
+                        head.firstLine(),
+                        contract.format() == FileFormat.CSV
+                                && (syntax.signs().isEmpty() || syntax.delimiter() == csv.delimiter()))
+                .marked(decisions);
+    }
 
-private TextHead head(TextSource text) throws IOException {
-Optional<TextHead> marked = MarkedText.head(text, decisions.marks()).flatMap(head -> fitted(head.frame()).map(frame -> new TextHead(head.text(), frame, 1, true)));
-if (marked.isPresent()) {
-return marked.get();
-}
-return csv.header().present() ? named(text) : unnamed(text);
-}
+    private TextHead head(TextSource text) throws IOException {
+        Optional<TextHead> marked = MarkedText.head(text, decisions.marks())
+                .flatMap(head -> fitted(head.frame()).map(frame -> new TextHead(head.text(), frame, 1, true)));
+        if (marked.isPresent()) {
+            return marked.get();
+        }
+        return csv.header().present() ? named(text) : unnamed(text);
+    }
 
-/** A marked frame under this contract. Empty if it has no header, while the file has that of the contract or other fields. */
-public Optional<Frame> fitted(Frame marked) {
-if (!marked.header().isEmpty() || !csv.header().present()) {
-return Optional.of(names.withoutGroups(marked));
-}
-Row first = marked.below().get(0);
-boolean isHeader = 2 * names.count(first.cells()) > names.inFile().size() && marked.shape().fit(first).isWords();
-return isHeader || marked.names().size() != names.inFile().size() ? Optional.empty() : Optional.of(inOrder(marked));
-}
+    /** A marked frame under this contract. Empty if it has no header, while the file has that of the contract or other fields. */
+    public Optional<Frame> fitted(Frame marked) {
+        if (!marked.header().isEmpty() || !csv.header().present()) {
+            return Optional.of(names.withoutGroups(marked));
+        }
+        Row first = marked.below().get(0);
+        boolean isHeader = 2 * names.count(first.cells()) > names.inFile().size()
+                && marked.shape().fit(first).isWords();
+        return isHeader || marked.names().size() != names.inFile().size()
+                ? Optional.empty()
+                : Optional.of(inOrder(marked));
+    }
 
     private boolean isOpen(Question.Kind topic) {
-        return contract.reading().open().contains(topic.topic("")) && (topic != Question.Kind.HEADER || decisions.marks().stream().noneMatch(mark -> mark.mark() == Mark.Kind.HEADER || mark.mark() == Mark.Kind.NO_HEADER));
+        return contract.reading().open().contains(topic.topic(""))
+                && (topic != Question.Kind.HEADER
+                        || decisions.marks().stream()
+                                .noneMatch(
+                                        mark -> mark.mark() == Mark.Kind.HEADER || mark.mark() == Mark.Kind.NO_HEADER));
     }
 
     /** The frame itself, unless the draft left open whether there is a header, and the answer is no. */

@@ -1,25 +1,26 @@
 package io.landfall.engine.layout.header;
 
-import java.nio.charset.Charset;
-import java.util.Collections;
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.reading.Syntax;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.mark.MarkedHeader;
+import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Grid;
+import io.landfall.format.text.TextCharset;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.engine.layout.mark.MarkedHeader;
-import io.landfall.engine.layout.mark.MarkedRows;
 import java.util.Optional;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
-import io.landfall.contract.reading.Syntax;
-import io.landfall.format.text.TextCharset;
-import io.landfall.format.csv.TextSource;
+
 /** The charset, the delimiter and the header that marks give a text. */
 public final class MarkedText {
     private static final int HEAD_BYTES = 1 << 20;
@@ -37,9 +38,11 @@ public final class MarkedText {
             head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8);
         }
         int invalid = head.indexOf('\uFFFD');
-        boolean isUtf8 = (invalid < 0 || invalid == head.length() - 1) && head.chars().anyMatch(sign -> sign > 0x7F && sign != '\uFFFD');
+        boolean isUtf8 = (invalid < 0 || invalid == head.length() - 1)
+                && head.chars().anyMatch(sign -> sign > 0x7F && sign != '\uFFFD');
         try (InputStream in = bytes.open()) {
-            return Optional.of(TextCharset.find(isUtf8 ? "UTF-8" : Charset.forName(marked.get(0).value()).name(), in, List.of()));
+            return Optional.of(TextCharset.find(
+                    isUtf8 ? "UTF-8" : Charset.forName(marked.get(0).value()).name(), in, List.of()));
         }
     }
 
@@ -48,10 +51,14 @@ public final class MarkedText {
         for (Mark mark : Mark.Kind.DELIMITER.among(marks)) {
             Optional<Syntax> syntax = switch (mark.value()) {
                 case "spaces" -> Optional.of(Syntax.ofText(Syntax.Kind.SPACES, ""));
-                case "aligned" -> AlignedColumns.find(Delimiters.lines(text).stream().filter(line -> line.strip().contains("  ") || line.startsWith("--")).toList());
+                case "aligned" ->
+                    AlignedColumns.find(Delimiters.lines(text).stream()
+                            .filter(line -> line.strip().contains("  ") || line.startsWith("--"))
+                            .toList());
                 default -> Optional.of(Delimiters.delimited(mark.value().charAt(0), Delimiters.lines(text)));
             };
-            if (syntax.isPresent() && Delimiters.head(text.with(syntax.get()).grid(1)).stream().anyMatch(row -> row.size() > 1)) {
+            if (syntax.isPresent()
+                    && Delimiters.head(text.with(syntax.get()).grid(1)).stream().anyMatch(row -> row.size() > 1)) {
                 return syntax.map(text::with);
             }
         }
@@ -61,7 +68,9 @@ public final class MarkedText {
     /** The text with the marked delimiter, or else with the likeliest. */
     public static TextSource likeliest(TextSource text, List<Mark> marks) throws IOException {
         Optional<TextSource> marked = split(text, marks);
-        return marked.isPresent() ? marked.get() : text.with(Delimiters.ranked(text).get(0));
+        return marked.isPresent()
+                ? marked.get()
+                : text.with(Delimiters.ranked(text).get(0));
     }
 
     /** The marked head, by the text's syntax or else by another. */
@@ -80,24 +89,35 @@ public final class MarkedText {
     }
 
     /** Marking the header that would be guessed keeps its rows of units. */
-private static Frame withUnits(Frame marked) throws IOException {
-Frame guessed = GuessedHeader.find(marked.rows().stream().skip(marked.titles().size()).toList(), new Decisions(Map.of(), Decisions.Asker.ASSUME));
-return guessed.header().equals(marked.header()) ? marked.withUnits(guessed.units().size()) : marked;
-}
+    private static Frame withUnits(Frame marked) throws IOException {
+        Frame guessed = GuessedHeader.find(
+                marked.rows().stream().skip(marked.titles().size()).toList(),
+                new Decisions(Map.of(), Decisions.Asker.ASSUME));
+        return guessed.header().equals(marked.header())
+                ? marked.withUnits(guessed.units().size())
+                : marked;
+    }
 
-/** A header may name only the first fields. One name too few is a question. */
+    /** A header may name only the first fields. One name too few is a question. */
     private static Frame widened(Frame frame, List<Mark> marks) {
-        int unnamed = Frame.usualSize(MarkedRows.cleaned(frame, marks).below()) - frame.names().size();
-        return unnamed < 2 ? frame : frame.withNames(Stream.concat(frame.names().stream(), Collections.nCopies(unnamed, "").stream()).toList());
+        int unnamed = Frame.usualSize(MarkedRows.cleaned(frame, marks).below())
+                - frame.names().size();
+        return unnamed < 2
+                ? frame
+                : frame.withNames(Stream.concat(frame.names().stream(), Collections.nCopies(unnamed, "").stream())
+                        .toList());
     }
 
     /** The frame of a text or a sheet whose header is marked, or which is marked to have none. */
     public static Optional<Frame> frame(Grid grid, List<Mark> marks) throws IOException {
         Optional<Frame> named = MarkedHeader.find(grid, marks);
         if (named.isPresent()) {
-return Optional.of(withUnits(named.get()));
-}
-return Mark.Kind.NO_HEADER.among(marks).isEmpty() ? Optional.empty()
-                : Optional.of(MarkedHeader.without(GuessedHeader.find(TextHead.rows(grid), new Decisions(Map.of(), Decisions.Asker.ASSUME)), marks));
+            return Optional.of(withUnits(named.get()));
+        }
+        return Mark.Kind.NO_HEADER.among(marks).isEmpty()
+                ? Optional.empty()
+                : Optional.of(MarkedHeader.without(
+                        GuessedHeader.find(TextHead.rows(grid), new Decisions(Map.of(), Decisions.Asker.ASSUME)),
+                        marks));
     }
 }

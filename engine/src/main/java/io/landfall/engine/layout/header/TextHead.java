@@ -1,15 +1,14 @@
 package io.landfall.engine.layout.header;
 
-import io.landfall.engine.layout.mark.FieldNames;
-import io.landfall.engine.layout.mark.MarkedColumns;
-import io.landfall.engine.layout.mark.MarkedRows;
-import java.util.Optional;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.mark.FieldNames;
+import io.landfall.engine.layout.mark.MarkedColumns;
+import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.format.csv.TextGrid;
 import io.landfall.format.csv.TextSource;
@@ -25,6 +24,7 @@ import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The charset, the syntax and the frame of a text.
@@ -34,16 +34,17 @@ import java.util.Map;
  * @param columns the fields that belong to the table
  */
 public record TextHead(TextSource text, Frame frame, long firstLine, boolean asDeclared, MarkedColumns columns) {
-/** With all fields. */
-public TextHead(TextSource text, Frame frame, long firstLine, boolean asDeclared) {
-this(text, frame, firstLine, asDeclared, MarkedColumns.ALL);
-}
+    /** With all fields. */
+    public TextHead(TextSource text, Frame frame, long firstLine, boolean asDeclared) {
+        this(text, frame, firstLine, asDeclared, MarkedColumns.ALL);
+    }
 
-/** The same without the fields and lines that marks leave out. */
-TextHead marked(Decisions decisions) {
-MarkedColumns range = MarkedColumns.find(FieldNames.of(frame), decisions).orElse(MarkedColumns.ALL);
-return new TextHead(text, MarkedRows.cleaned(range.of(frame), decisions.marks()), firstLine, asDeclared, range);
-}
+    /** The same without the fields and lines that marks leave out. */
+    TextHead marked(Decisions decisions) {
+        MarkedColumns range =
+                MarkedColumns.find(FieldNames.of(frame), decisions).orElse(MarkedColumns.ALL);
+        return new TextHead(text, MarkedRows.cleaned(range.of(frame), decisions.marks()), firstLine, asDeclared, range);
+    }
 
     /** Finds them without a contract. */
     public static TextHead guess(TextSource.Bytes bytes, String charset, Decisions decisions) throws IOException {
@@ -55,15 +56,22 @@ return new TextHead(text, MarkedRows.cleaned(range.of(frame), decisions.marks())
                 Syntax.of(CsvDialect.DEFAULT),
                 CsvDialect.DEFAULT);
         TextSource text = MarkedText.likeliest(plain, decisions.marks());
-Optional<TextHead> given = MarkedText.head(text, decisions.marks());
-        text = given.isPresent() ? StrayQuotes.repair(given.get().text(), given.get().frame(), false) : StrayQuotes.repair(
-                text, GuessedHeader.find(rows(text.grid(1)), new Decisions(Map.of(), Decisions.Asker.ASSUME)), false);
+        Optional<TextHead> given = MarkedText.head(text, decisions.marks());
+        text = given.isPresent()
+                ? StrayQuotes.repair(given.get().text(), given.get().frame(), false)
+                : StrayQuotes.repair(
+                        text,
+                        GuessedHeader.find(rows(text.grid(1)), new Decisions(Map.of(), Decisions.Asker.ASSUME)),
+                        false);
         return new TextHead(text, frame(text, decisions), 1, false).marked(decisions);
     }
 
     private static Frame frame(TextSource text, Decisions decisions) throws IOException {
-Optional<TextHead> given = MarkedText.head(text, decisions.marks());
-        return UnnamedField.settle(given.isPresent() ? given.get().frame() : GuessedHeader.find(rows(text.grid(1)), decisions), List.of(), decisions);
+        Optional<TextHead> given = MarkedText.head(text, decisions.marks());
+        return UnnamedField.settle(
+                given.isPresent() ? given.get().frame() : GuessedHeader.find(rows(text.grid(1)), decisions),
+                List.of(),
+                decisions);
     }
 
     /** The first rows, of which there is at least one. */
@@ -94,10 +102,10 @@ Optional<TextHead> given = MarkedText.head(text, decisions.marks());
     public static String charset(TextSource.Bytes bytes, String declared, List<String> words, Decisions decisions)
             throws IOException {
         Optional<String> given = MarkedText.charset(bytes, decisions.marks());
-if (given.isPresent()) {
-return given.get();
-}
-List<String> candidates;
+        if (given.isPresent()) {
+            return given.get();
+        }
+        List<String> candidates;
         try (InputStream in = bytes.open()) {
             candidates = TextCharset.candidates(declared, in, words);
         }

@@ -1,19 +1,19 @@
 package io.landfall.engine.layout.mark;
 
-import java.util.ArrayList;
+import io.landfall.contract.internal.sheet.LinePattern;
+import io.landfall.contract.internal.sheet.LinePattern.Trait;
 import io.landfall.engine.layout.row.CellKind;
-import java.util.function.Consumer;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
 import java.io.IOException;
-import java.util.stream.IntStream;
-import io.landfall.contract.internal.sheet.LinePattern;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import io.landfall.format.record.Row;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.landfall.contract.internal.sheet.LinePattern.Trait;
 
 /** A record that is not blank, with what its neighbours show. */
 public record BodyLine(Row row, boolean isAfterGap, boolean isParent) {
@@ -43,8 +43,10 @@ public record BodyLine(Row row, boolean isAfterGap, boolean isParent) {
 
         boolean take(Row row) {
             if (row.extent() > 0) {
-                BodyLine next = new BodyLine(row, held.isPresent() && Frame.lineAfter(held.get().row) < row.line(), false);
-                held.ifPresent(line -> taker.accept(new BodyLine(line.row, line.isAfterGap, next.depth() > line.depth())));
+                BodyLine next =
+                        new BodyLine(row, held.isPresent() && Frame.lineAfter(held.get().row) < row.line(), false);
+                held.ifPresent(
+                        line -> taker.accept(new BodyLine(line.row, line.isAfterGap, next.depth() > line.depth())));
                 held = Optional.of(next);
             }
             return true;
@@ -66,7 +68,13 @@ public record BodyLine(Row row, boolean isAfterGap, boolean isParent) {
 
     /** In a text, the spaces before the words in its first two fields. */
     public int indent() {
-        return row.isOfSheet() ? row.marks().indent() : row.cells().stream().limit(2).filter(Wording::hasLetters).mapToInt(cell -> cell.indexOf(Row.trimmed(cell))).sum();
+        return row.isOfSheet()
+                ? row.marks().indent()
+                : row.cells().stream()
+                        .limit(2)
+                        .filter(Wording::hasLetters)
+                        .mapToInt(cell -> cell.indexOf(Row.trimmed(cell)))
+                        .sum();
     }
 
     public int depth() {
@@ -78,8 +86,14 @@ public record BodyLine(Row row, boolean isAfterGap, boolean isParent) {
             case BOLD -> row.marks().bold();
             case NOT_BOLD -> !row.marks().bold();
             case INDENTED -> indent() > 0;
-case CAPITALS -> row.cells().stream().filter(Wording::hasLetters).limit(1).anyMatch(text -> text.chars().noneMatch(Character::isLowerCase));
-            case NUMBERS -> IntStream.range(row.filled() == 1 ? 1 : first() + 1, row.size()).anyMatch(field -> CellKind.of(row, field) == CellKind.NUMBER);
+            case CAPITALS ->
+                row.cells().stream()
+                        .filter(Wording::hasLetters)
+                        .limit(1)
+                        .anyMatch(text -> text.chars().noneMatch(Character::isLowerCase));
+            case NUMBERS ->
+                IntStream.range(row.filled() == 1 ? 1 : first() + 1, row.size())
+                        .anyMatch(field -> CellKind.of(row, field) == CellKind.NUMBER);
             case NO_NUMBERS -> !has(Trait.NUMBERS);
             case AFTER_GAP -> isAfterGap;
             case PARENT -> isParent;
@@ -88,7 +102,8 @@ case CAPITALS -> row.cells().stream().filter(Wording::hasLetters).limit(1).anyMa
 
     /** Whether a table has all columns that a pattern names. */
     static boolean canTest(LinePattern like, FieldNames names) {
-        return Stream.concat(Stream.of(like.in()), like.empty().stream()).allMatch(name -> name.isEmpty() || names.field(name) >= 0);
+        return Stream.concat(Stream.of(like.in()), like.empty().stream())
+                .allMatch(name -> name.isEmpty() || names.field(name) >= 0);
     }
 
     /** The test for a pattern. No line passes it in a table that lacks one of its columns. */
@@ -101,10 +116,13 @@ case CAPITALS -> row.cells().stream().filter(Wording::hasLetters).limit(1).anyMa
         Wording whole = Wording.of(like.text());
         Wording start = Wording.of(like.starts());
         Wording end = Wording.of(like.ends());
-        Predicate<Wording> label = text -> (like.text().isEmpty() || whole.is(text)) && start.begins(text) && end.ends(text);
+        Predicate<Wording> label =
+                text -> (like.text().isEmpty() || whole.is(text)) && start.begins(text) && end.ends(text);
         return line -> (in < 0 || !line.row.isBlank(in))
                 && empty.stream().allMatch(line.row::isBlank)
-                && like.outline().map(level -> level == line.row.marks().outline()).orElse(true)
+                && like.outline()
+                        .map(level -> level == line.row.marks().outline())
+                        .orElse(true)
                 && like.indent().map(indent -> indent == line.indent()).orElse(true)
                 && like.traits().stream().allMatch(line::has)
                 && (like.label().isEmpty() || label.test(Wording.of(line.row.text(in < 0 ? line.first() : in))));

@@ -2,12 +2,12 @@ package io.landfall.engine.layout.mark;
 
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
-import java.util.stream.IntStream;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * How marks name the fields of a table; see {@link LinePattern}.
@@ -18,12 +18,15 @@ public record FieldNames(Frame frame, List<Integer> places) {
     private static final Pattern NUMBERED = Pattern.compile("(.*?) ?\\[([1-9]\\d{0,4})]");
 
     public static FieldNames of(Frame frame) {
-        return new FieldNames(frame, IntStream.range(0, frame.names().size()).boxed().toList());
+        return new FieldNames(
+                frame, IntStream.range(0, frame.names().size()).boxed().toList());
     }
 
     /** The name of a field. */
     public String name(int field) {
-        String name = frame.header().isEmpty() || field >= frame.names().size() ? "" : frame.names().get(field);
+        String name = frame.header().isEmpty() || field >= frame.names().size()
+                ? ""
+                : frame.names().get(field);
         if (name.isEmpty()) {
             return "[" + ((field < places.size() ? places.get(field) : field) + 1) + "]";
         }
@@ -47,7 +50,10 @@ public record FieldNames(Frame frame, List<Integer> places) {
         List<String> joined = Frame.of(frame.header(), 0, frame.header().size()).names();
         return Stream.<UnaryOperator<String>>of(HeaderKey::of, Wording::general)
                 .flatMap(key -> Stream.of(frame.names(), joined, frame.ownNames())
-                        .map(names -> IntStream.range(0, names.size()).filter(field -> key.apply(names.get(field)).equals(key.apply(header))).boxed().toList()))
+                        .map(names -> IntStream.range(0, names.size())
+                                .filter(field -> key.apply(names.get(field)).equals(key.apply(header)))
+                                .boxed()
+                                .toList()))
                 .filter(fields -> !fields.isEmpty())
                 .findFirst()
                 .orElse(List.of());

@@ -1,15 +1,16 @@
 package io.landfall.engine.layout.mark;
 
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.format.record.Grid;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.contract.message.Message;
-import java.util.Optional;
 import io.landfall.format.record.Row;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
 /** The fields of a table from one to before another. In a text the others count as empty. */
 public record MarkedColumns(int from, int to, int width) {
     /** Leaves nothing out. */
@@ -25,12 +26,14 @@ public record MarkedColumns(int from, int to, int width) {
                 List<String> others = IntStream.range(0, all.size())
                         .filter(field -> field < first || field > last)
                         .filter(field -> names.frame().below().stream().anyMatch(row -> !row.isBlank(field)))
-                        .mapToObj(names::name).toList();
+                        .mapToObj(names::name)
+                        .toList();
                 if (!others.isEmpty()) {
                     decisions.note(Message.of("mark.other-columns").with("columns", Decisions.listed(others)));
                 }
-                decisions.keep(question -> question.kind() == Question.Kind.SECOND_TABLE && question.subject().equals("beside"));
-return Optional.of(new MarkedColumns(first, last + 1, all.size()));
+                decisions.keep(question -> question.kind() == Question.Kind.SECOND_TABLE
+                        && question.subject().equals("beside"));
+                return Optional.of(new MarkedColumns(first, last + 1, all.size()));
             }
         }
         return Optional.empty();
@@ -41,7 +44,14 @@ return Optional.of(new MarkedColumns(first, last + 1, all.size()));
     }
 
     public Frame of(Frame frame) {
-        return equals(ALL) ? frame : new Frame(frame.titles(), rows(frame.header()), rows(frame.units()), cells(frame.names()), rows(frame.below()));
+        return equals(ALL)
+                ? frame
+                : new Frame(
+                        frame.titles(),
+                        rows(frame.header()),
+                        rows(frame.units()),
+                        cells(frame.names()),
+                        rows(frame.below()));
     }
 
     private List<Row> rows(List<Row> rows) {
@@ -54,6 +64,8 @@ return Optional.of(new MarkedColumns(first, last + 1, all.size()));
 
     /** Cells beyond the table stay, since they show that a record is damaged. */
     private List<String> cells(List<String> cells) {
-        return IntStream.range(0, cells.size()).mapToObj(field -> field < from || (field >= to && field < width) ? "" : cells.get(field)).toList();
+        return IntStream.range(0, cells.size())
+                .mapToObj(field -> field < from || (field >= to && field < width) ? "" : cells.get(field))
+                .toList();
     }
 }

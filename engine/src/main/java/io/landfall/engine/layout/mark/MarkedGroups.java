@@ -1,22 +1,23 @@
 package io.landfall.engine.layout.mark;
 
-import java.util.ArrayList;
-import io.landfall.engine.layout.row.CellKind;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import io.landfall.engine.layout.row.HeaderKey;
-import java.util.stream.IntStream;
-import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.contract.internal.sheet.LinePattern;
-import java.util.List;
-import java.util.Map;
 import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.message.Message;
-import java.util.NavigableMap;
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.format.record.Row;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import io.landfall.format.source.UnreadableFileException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** Finds where each marked group ends: at the next one of its level or a higher one, or at a row that is no deeper than a parent. */
 final class MarkedGroups {
     /** The names of a text's groups are listed in the ledger. */
@@ -29,28 +30,33 @@ final class MarkedGroups {
     private long last;
 
     private record Head(BodyLine line, Mark mark) {
-boolean endsAbove(BodyLine row) {
-LinePattern like = mark.like().orElseThrow();
-return line.isParent() && (like.outline().isPresent() || like.traits().contains(LinePattern.Trait.PARENT)) && row.depth() <= line.depth();
-}
-}
+        boolean endsAbove(BodyLine row) {
+            LinePattern like = mark.like().orElseThrow();
+            return line.isParent()
+                    && (like.outline().isPresent() || like.traits().contains(LinePattern.Trait.PARENT))
+                    && row.depth() <= line.depth();
+        }
+    }
 
     void addHead(BodyLine line, Mark mark) {
         stacked.add(new Head(line, mark));
     }
 
     /** No reader of rows sees this line, so the layout has its name. */
-void addTitle(BodyLine line, Mark mark) {
-addHead(line, mark);
-headings.put(String.valueOf(line.number()), name(line.row().texts()));
-}
+    void addTitle(BodyLine line, Mark mark) {
+        addHead(line, mark);
+        headings.put(String.valueOf(line.number()), name(line.row().texts()));
+    }
 
-void addRow(BodyLine line) {
+    void addRow(BodyLine line) {
         for (int at = 0; at < stacked.size(); at++) {
             Head head = stacked.get(at);
             // Of levels that look the same, the lowest stands directly above the rows.
             int lower = Math.max(1, head.mark().rows()) - 1;
-            long following = stacked.subList(at + 1, stacked.size()).stream().limit(lower).takeWhile(next -> next.mark().equals(head.mark())).count();
+            long following = stacked.subList(at + 1, stacked.size()).stream()
+                    .limit(lower)
+                    .takeWhile(next -> next.mark().equals(head.mark()))
+                    .count();
             int level = Math.max(1, head.mark().level()) + lower - (int) following;
             close(level);
             open.put(level, head);
@@ -58,7 +64,9 @@ void addRow(BodyLine line) {
         stacked.clear();
         open.entrySet().stream()
                 .filter(each -> each.getValue().endsAbove(line))
-                .map(Map.Entry::getKey).findFirst().ifPresent(this::close);
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .ifPresent(this::close);
         last = line.number();
     }
 
@@ -75,7 +83,11 @@ void addRow(BodyLine line) {
 
     /** As on a sheet: the first cell, and the further words. */
     private static String name(List<String> texts) {
-        return HeaderKey.tidy(Stream.concat(texts.stream().limit(1), texts.stream().filter(text -> CellKind.of(text) == CellKind.TEXT && Wording.hasLetters(text))).distinct().collect(Collectors.joining(" ")));
+        return HeaderKey.tidy(Stream.concat(
+                        texts.stream().limit(1),
+                        texts.stream().filter(text -> CellKind.of(text) == CellKind.TEXT && Wording.hasLetters(text)))
+                .distinct()
+                .collect(Collectors.joining(" ")));
     }
 
     boolean isEmpty() {
@@ -85,9 +97,12 @@ void addRow(BodyLine line) {
     void pin(LineAccount account) throws UnreadableFileException {
         close(1);
         if (headings.size() > MAX_HEADINGS) {
-            throw new UnreadableFileException("too-many-remarks", Message.of("mark.many-groups").with("max", MAX_HEADINGS));
+            throw new UnreadableFileException(
+                    "too-many-remarks", Message.of("mark.many-groups").with("max", MAX_HEADINGS));
         }
-        account.groups(IntStream.rangeClosed(1, spans.lastKey()).mapToObj(level -> String.join(",", spans.getOrDefault(level, List.of()))).toList());
+        account.groups(IntStream.rangeClosed(1, spans.lastKey())
+                .mapToObj(level -> String.join(",", spans.getOrDefault(level, List.of())))
+                .toList());
         account.headings(headings);
     }
 }

@@ -1,18 +1,19 @@
 package io.landfall.engine.layout.mark;
 
-import java.util.regex.Pattern;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.landfall.engine.layout.row.Frame;
-import io.landfall.format.record.Grid;
-import io.landfall.engine.layout.row.HeaderKey;
-import java.io.IOException;
 import io.landfall.contract.internal.sheet.LinePattern;
-import java.util.List;
 import io.landfall.contract.internal.sheet.Mark;
-import java.util.Optional;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /** Finds a marked header: the lines that have most of its names, and at least two thirds. */
 public final class MarkedHeader {
     /** How many records are searched. */
@@ -21,7 +22,8 @@ public final class MarkedHeader {
     private static final int MAX_CELLS = 1_000_000;
     private static final int ROWS_BELOW = 1_200;
     private static final int TITLE_ROWS = 3;
-private static final Pattern DATED = Pattern.compile("\\D*|(?=.*\\p{L}).*\\b(20\\d\\d|\\d\\d\\.\\d\\d\\.\\d\\d)(\\D.*)?");
+    private static final Pattern DATED =
+            Pattern.compile("\\D*|(?=.*\\p{L}).*\\b(20\\d\\d|\\d\\d\\.\\d\\d\\.\\d\\d)(\\D.*)?");
 
     private MarkedHeader() {}
 
@@ -38,7 +40,9 @@ private static final Pattern DATED = Pattern.compile("\\D*|(?=.*\\p{L}).*\\b(20\
             Mark mark = headers.get(i);
             List<Integer> places = places(rows, mark);
             if (!places.isEmpty()) {
-                int from = places.stream().filter(at -> Wording.of(mark.title()).isIn(above(rows, at))).findFirst()
+                int from = places.stream()
+                        .filter(at -> Wording.of(mark.title()).isIn(above(rows, at)))
+                        .findFirst()
                         .orElse(places.get(Math.min(places.size(), Math.max(1, mark.nth())) - 1));
                 int to = from + Math.max(1, mark.rows());
                 return Optional.of(Frame.of(rows.subList(0, Math.min(rows.size(), to + ROWS_BELOW)), from, to));
@@ -59,7 +63,9 @@ private static final Pattern DATED = Pattern.compile("\\D*|(?=.*\\p{L}).*\\b(20\
         List<Integer> best = new ArrayList<>();
         long most = (2L * wanted.size() + 2) / 3;
         for (int at = 0; at + height <= rows.size(); at++) {
-            long count = keys(Frame.of(rows, at, at + height).names()).stream().filter(wanted::contains).count();
+            long count = keys(Frame.of(rows, at, at + height).names()).stream()
+                    .filter(wanted::contains)
+                    .count();
             if (count > most) {
                 best.clear();
                 most = count;
@@ -67,16 +73,19 @@ private static final Pattern DATED = Pattern.compile("\\D*|(?=.*\\p{L}).*\\b(20\
             if (count == most) {
                 best.add(at);
             }
-if (count == wanted.size() && mark.nth() <= 1 && mark.title().isEmpty()) {
-break;
-}
+            if (count == wanted.size() && mark.nth() <= 1 && mark.title().isEmpty()) {
+                break;
+            }
         }
         return best;
     }
 
     /** Only dates may change. With any numbers, a row of data could pass as a line of the header. */
     private static Set<String> keys(List<String> names) {
-        return names.stream().filter(name -> !name.isEmpty()).map(name -> HeaderKey.of(DATED.matcher(name).matches() ? Wording.general(name) : name)).collect(Collectors.toSet());
+        return names.stream()
+                .filter(name -> !name.isEmpty())
+                .map(name -> HeaderKey.of(DATED.matcher(name).matches() ? Wording.general(name) : name))
+                .collect(Collectors.toSet());
     }
 
     /** The frame of a table without a header. It begins where a mark says, or else where the guessed frame does. */
@@ -87,7 +96,10 @@ break;
         List<BodyLine> lines = BodyLine.of(rows);
         long first = usual.bodyLine();
         for (Mark mark : marks) {
-            Optional<Long> found = lines.stream().filter(BodyLine.test(mark.like().orElse(LinePattern.ANY), names)).map(BodyLine::number).findFirst();
+            Optional<Long> found = lines.stream()
+                    .filter(BodyLine.test(mark.like().orElse(LinePattern.ANY), names))
+                    .map(BodyLine::number)
+                    .findFirst();
             if (found.isPresent() && mark.mark() == Mark.Kind.ROWS_AFTER) {
                 first = found.get() + (mark.like().isPresent() ? 1 : 0);
                 break;

@@ -1,32 +1,32 @@
 package io.landfall.engine.layout.mark;
 
 import io.landfall.contract.internal.sheet.LinePattern;
-import io.landfall.contract.reading.Question;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Comparator;
-import io.landfall.engine.layout.decision.Decisions;
-import io.landfall.engine.layout.row.Frame;
-import io.landfall.format.record.Grid;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.io.IOException;
-import io.landfall.engine.layout.row.LineAccount;
-import java.util.List;
-import java.util.Map;
 import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.internal.sheet.MarkWords;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.LeftOut.Kind;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.LineAccount;
+import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.layout.row.UnitRows;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.function.Predicate;
-import io.landfall.format.record.Row;
-import io.landfall.engine.layout.row.RowShape;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import io.landfall.engine.layout.row.UnitRows;
-import io.landfall.contract.reading.LeftOut.Kind;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What marks make of the lines of one body. Of several that fit a line, one with a label wins, and then the newest. */
 public final class MarkedRows {
@@ -45,29 +45,32 @@ public final class MarkedRows {
         this.frame = frame;
         for (Mark mark : marks) {
             // Without a header, the frame begins below that line already.
-            if (mark.like().isPresent() && !(mark.mark() == Mark.Kind.ROWS_AFTER && frame.header().isEmpty())) {
+            if (mark.like().isPresent()
+                    && !(mark.mark() == Mark.Kind.ROWS_AFTER && frame.header().isEmpty())) {
                 rules.add(0, new Rule(mark, BodyLine.test(mark.like().get(), FieldNames.of(frame))));
             }
         }
-        rules.sort(Comparator.comparing(rule -> rule.mark().like().orElseThrow().label().isEmpty()));
+        rules.sort(Comparator.comparing(
+                rule -> rule.mark().like().orElseThrow().label().isEmpty()));
     }
 
     /** Reads the body. If the rows are marked to continue to the end, nothing is asked about a second table. */
-public static MarkedRows of(Grid body, Frame frame, Decisions decisions) throws IOException {
-if (decisions.marks().contains(Mark.ofValue(Mark.Kind.ROWS_BEFORE, "", ""))) {
-decisions.keep(question -> question.kind() == Question.Kind.SECOND_TABLE && question.subject().matches("|block|names"));
-}
-return of(body, frame, decisions.marks());
-}
+    public static MarkedRows of(Grid body, Frame frame, Decisions decisions) throws IOException {
+        if (decisions.marks().contains(Mark.ofValue(Mark.Kind.ROWS_BEFORE, "", ""))) {
+            decisions.keep(question -> question.kind() == Question.Kind.SECOND_TABLE
+                    && question.subject().matches("|block|names"));
+        }
+        return of(body, frame, decisions.marks());
+    }
 
-/** Reads the body, if there are marks of lines. */
+    /** Reads the body, if there are marks of lines. */
     public static MarkedRows of(Grid body, Frame frame, List<Mark> marks) throws IOException {
         MarkedRows rows = new MarkedRows(frame, marks);
         if (!Mark.Kind.ROWS_AFTER.among(marks).isEmpty()) {
             BodyLine.read(body, rows::findStart);
         }
         if (!rows.rules.isEmpty()) {
-rows.takeTitle();
+            rows.takeTitle();
             BodyLine.read(body, rows::take);
         }
         return rows;
@@ -79,40 +82,64 @@ rows.takeTitle();
             return frame;
         }
         MarkedRows rows = new MarkedRows(frame, marks);
-        List<Row> all = Stream.concat(frame.units().stream(), frame.below().stream()).toList();
+        List<Row> all =
+                Stream.concat(frame.units().stream(), frame.below().stream()).toList();
         List<BodyLine> lines = BodyLine.of(all);
         lines.forEach(rows::findStart);
         lines.forEach(rows::take);
-        List<Row> kept = all.stream().filter(row -> !rows.leftOut.containsKey(row.line()) || (frame.header().isEmpty() && row.line() == frame.bodyLine())).toList();
+        List<Row> kept = all.stream()
+                .filter(row -> !rows.leftOut.containsKey(row.line())
+                        || (frame.header().isEmpty() && row.line() == frame.bodyLine()))
+                .toList();
         Frame clean = new Frame(frame.titles(), frame.header(), List.of(), frame.names(), kept);
         boolean hasNoUnits = frame.header().isEmpty() || marks.contains(Mark.ofValue(Mark.Kind.ROWS_AFTER, "", ""));
-        return hasNoUnits ? clean : clean.withUnits((int) all.stream()
-                .limit(Math.max(frame.units().size(), UnitRows.count(kept, clean.shape())))
-                .takeWhile(row -> !rows.leftOut.containsKey(row.line()) && !rows.isData(row.line()))
-                .count());
+        return hasNoUnits
+                ? clean
+                : clean.withUnits((int) all.stream()
+                        .limit(Math.max(frame.units().size(), UnitRows.count(kept, clean.shape())))
+                        .takeWhile(row -> !rows.leftOut.containsKey(row.line()) && !rows.isData(row.line()))
+                        .count());
     }
 
     private void takeTitle() {
-List<Rule> above = rules.stream().filter(rule -> rule.mark().value().equals(Mark.ABOVE_HEADER)).toList();
-List<BodyLine> titles = BodyLine.of(frame.titles());
-int levels = above.stream().mapToInt(rule -> Math.max(1, rule.mark().level()) + Math.max(1, rule.mark().rows()) - 1).max().orElse(0);
-for (BodyLine title : titles.subList(Math.max(0, titles.size() - levels), titles.size())) {
-// A title may have other fields than the body, so only its label is compared.
-above.stream().map(Rule::mark).filter(mark -> {
-LinePattern like = mark.like().orElseThrow();
-return BodyLine.test(LinePattern.ANY.labelled("", like.text(), like.starts(), like.ends()), FieldNames.of(frame)).test(title);
-}).findFirst().ifPresent(mark -> groups.addTitle(title, mark));
-}
-}
+        List<Rule> above = rules.stream()
+                .filter(rule -> rule.mark().value().equals(Mark.ABOVE_HEADER))
+                .toList();
+        List<BodyLine> titles = BodyLine.of(frame.titles());
+        int levels = above.stream()
+                .mapToInt(rule -> Math.max(1, rule.mark().level())
+                        + Math.max(1, rule.mark().rows())
+                        - 1)
+                .max()
+                .orElse(0);
+        for (BodyLine title : titles.subList(Math.max(0, titles.size() - levels), titles.size())) {
+            // A title may have other fields than the body, so only its label is compared.
+            above.stream()
+                    .map(Rule::mark)
+                    .filter(mark -> {
+                        LinePattern like = mark.like().orElseThrow();
+                        return BodyLine.test(
+                                        LinePattern.ANY.labelled("", like.text(), like.starts(), like.ends()),
+                                        FieldNames.of(frame))
+                                .test(title);
+                    })
+                    .findFirst()
+                    .ifPresent(mark -> groups.addTitle(title, mark));
+        }
+    }
 
-private void findStart(BodyLine line) {
+    private void findStart(BodyLine line) {
         if (isFirst(Mark.Kind.ROWS_AFTER, line)) {
             start = line.number();
         }
     }
 
     private boolean isFirst(Mark.Kind kind, BodyLine line) {
-        return !found.contains(kind) && rules.stream().anyMatch(rule -> rule.mark().mark() == kind && rule.test().test(line)) && found.add(kind);
+        return !found.contains(kind)
+                && rules.stream()
+                        .anyMatch(rule ->
+                                rule.mark().mark() == kind && rule.test().test(line))
+                && found.add(kind);
     }
 
     private void take(BodyLine line) {
@@ -120,7 +147,10 @@ private void findStart(BodyLine line) {
             leftOut.put(line.number(), line.number() <= start ? Kind.TITLE : Kind.FOOTER);
             return;
         }
-        Optional<Mark> mark = rules.stream().filter(rule -> rule.mark().mark().isOfLines() && rule.test().test(line)).map(Rule::mark).findFirst();
+        Optional<Mark> mark = rules.stream()
+                .filter(rule -> rule.mark().mark().isOfLines() && rule.test().test(line))
+                .map(Rule::mark)
+                .findFirst();
         Mark.Kind kind = mark.map(Mark::mark).orElse(Mark.Kind.DATA);
         boolean isEnd = isFirst(Mark.Kind.ROWS_BEFORE, line);
         if (kind == Mark.Kind.SUBTOTAL) {
@@ -139,16 +169,18 @@ private void findStart(BodyLine line) {
     }
 
     /** Whether some marks are about the lines below the header. */
-public static boolean areAmong(List<Mark> marks) {
-return marks.stream().anyMatch(mark -> mark.mark().compareTo(Mark.Kind.ROWS_AFTER) >= 0);
-}
+    public static boolean areAmong(List<Mark> marks) {
+        return marks.stream().anyMatch(mark -> mark.mark().compareTo(Mark.Kind.ROWS_AFTER) >= 0);
+    }
 
-/** The records about which the marks say nothing. */
-public Grid others(Grid body) {
-return rules.isEmpty() ? body : taker -> body.read(row -> leftOut.containsKey(row.line()) || isData(row.line()) || taker.take(row));
-}
+    /** The records about which the marks say nothing. */
+    public Grid others(Grid body) {
+        return rules.isEmpty()
+                ? body
+                : taker -> body.read(row -> leftOut.containsKey(row.line()) || isData(row.line()) || taker.take(row));
+    }
 
-/** The lines that are no rows. */
+    /** The lines that are no rows. */
     public Map<Long, Kind> leftOut() {
         return leftOut;
     }
@@ -173,10 +205,14 @@ return rules.isEmpty() ? body : taker -> body.read(row -> leftOut.containsKey(ro
             groups.pin(account);
         }
         if (!summing.isEmpty()) {
-            new MarkedSums(body, shape, account.lines(frame), summing.keySet()).check(summing, FieldNames.of(frame), decisions);
+            new MarkedSums(body, shape, account.lines(frame), summing.keySet())
+                    .check(summing, FieldNames.of(frame), decisions);
         }
-        rules.stream().map(Rule::mark)
-                .filter(mark -> mark.mark().isOfLines() ? !BodyLine.canTest(mark.like().orElseThrow(), FieldNames.of(frame)) : !found.contains(mark.mark()))
+        rules.stream()
+                .map(Rule::mark)
+                .filter(mark -> mark.mark().isOfLines()
+                        ? !BodyLine.canTest(mark.like().orElseThrow(), FieldNames.of(frame))
+                        : !found.contains(mark.mark()))
                 .forEach(mark -> decisions.note(Message.of("mark.not-found").with("mark", MarkWords.of(mark))));
     }
 }

@@ -1,32 +1,33 @@
 package io.landfall.engine.layout.mark;
 
-import java.util.ArrayList;
-import java.util.Arrays;
+import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.reading.Lines;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.ColumnSum;
-import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.layout.row.SkippedLines;
+import io.landfall.engine.layout.row.TotalCheck;
+import io.landfall.engine.layout.row.Totals;
 import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import io.landfall.contract.reading.Lines;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import io.landfall.contract.internal.sheet.Mark;
 import java.util.NavigableMap;
 import java.util.Optional;
-import io.landfall.contract.reading.Question;
-import io.landfall.format.record.Row;
-import io.landfall.engine.layout.row.RowShape;
 import java.util.Set;
-import io.landfall.engine.layout.row.SkippedLines;
 import java.util.SortedMap;
-import java.util.stream.Stream;
-import io.landfall.engine.layout.row.TotalCheck;
-import io.landfall.engine.layout.row.Totals;
 import java.util.TreeMap;
-import io.landfall.format.source.UnreadableFileException;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** Compares marked lines with the rows between them and another line that is no row or is less deep, above or below. */
 public final class MarkedSums {
     /** How many such lines are tried in each direction, beside the next ones of the same mark and the ends of the table. */
@@ -46,9 +47,9 @@ public final class MarkedSums {
         Arrays.fill(sums, ColumnSum.NONE);
         stops.add(List.of(sums));
         int[] depth = {0};
-body.read(row -> {
-int above = depth[0];
-depth[0] = new BodyLine(row, false, false).depth();
+        body.read(row -> {
+            int above = depth[0];
+            depth[0] = new BodyLine(row, false, false).depth();
             if (wanted.contains(row.line())) {
                 marked.put(row.line(), new Stop(row, stops.size()));
             }
@@ -56,11 +57,13 @@ depth[0] = new BodyLine(row, false, false).depth();
                 return stops.add(List.of(sums));
             }
             if (depth[0] < above) {
-stops.add(List.of(sums));
-}
-for (int field = 0; field < sums.length; field++) {
+                stops.add(List.of(sums));
+            }
+            for (int field = 0; field < sums.length; field++) {
                 if (shape.kinds().get(field) == CellKind.NUMBER) {
-                    sums[field] = row.misquoted() || row.extent() > sums.length ? sums[field].plus(ColumnSum.UNREADABLE) : sums[field].plus(row, field);
+                    sums[field] = row.misquoted() || row.extent() > sums.length
+                            ? sums[field].plus(ColumnSum.UNREADABLE)
+                            : sums[field].plus(row, field);
                 }
             }
             return true;
@@ -74,14 +77,27 @@ for (int field = 0; field < sums.length; field++) {
         Map<Integer, Integer> votes = new TreeMap<>();
         for (int at = 0; at < Math.min(own.size(), REACH); at++) {
             List<IntFunction<ColumnSum>> spans = spans(own, at, mark).toList();
-            shape.numbers(own.get(at).row()).forEach((field, text) -> votes.merge(field,
-                    spans.stream().anyMatch(span -> TotalCheck.of(new TreeMap<>(Map.of(field, text)), span).matches() > 0) ? 1 : -1, Integer::sum));
+            shape.numbers(own.get(at).row())
+                    .forEach((field, text) -> votes.merge(
+                            field,
+                            spans.stream()
+                                            .anyMatch(span -> TotalCheck.of(new TreeMap<>(Map.of(field, text)), span)
+                                                            .matches()
+                                                    > 0)
+                                    ? 1
+                                    : -1,
+                            Integer::sum));
         }
-        return votes.entrySet().stream().filter(vote -> vote.getValue() >= 0).map(Map.Entry::getKey).toList();
+        return votes.entrySet().stream()
+                .filter(vote -> vote.getValue() >= 0)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private List<Stop> stopsOf(NavigableMap<Long, Mark> marks, Mark mark) {
-        return marked.values().stream().filter(stop -> mark.equals(marks.get(stop.row().line()))).toList();
+        return marked.values().stream()
+                .filter(stop -> mark.equals(marks.get(stop.row().line())))
+                .toList();
     }
 
     /** The sums that a line may have, the likeliest first. */
@@ -89,10 +105,17 @@ for (int field = 0; field < sums.length; field++) {
         int index = own.get(at).index();
         int end = stops.size() - 1;
         return IntStream.concat(
-                        IntStream.of(at > 0 ? own.get(at - 1).index() : 0, at + 1 < own.size() ? own.get(at + 1).index() : end, 0, end),
+                        IntStream.of(
+                                at > 0 ? own.get(at - 1).index() : 0,
+                                at + 1 < own.size() ? own.get(at + 1).index() : end,
+                                0,
+                                end),
                         IntStream.rangeClosed(Math.max(0, index - REACH), Math.min(end, index + REACH)))
-                .filter(other -> (other > index || mark.mark() == Mark.Kind.SUBTOTAL) && !stops.get(other).equals(stops.get(index)))
-                .mapToObj(other -> field -> stops.get(Math.max(index, other)).get(field).since(stops.get(Math.min(index, other)).get(field)));
+                .filter(other -> (other > index || mark.mark() == Mark.Kind.SUBTOTAL)
+                        && !stops.get(other).equals(stops.get(index)))
+                .mapToObj(other -> field -> stops.get(Math.max(index, other))
+                        .get(field)
+                        .since(stops.get(Math.min(index, other)).get(field)));
     }
 
     /** Asks about the first line of each mark that disagrees. */
@@ -106,11 +129,26 @@ for (int field = 0; field < sums.length; field++) {
                 if (!fields.isEmpty() || mark.mark() == Mark.Kind.GROUP) {
                     numbers.keySet().retainAll(fields);
                 }
-                Optional<IntFunction<ColumnSum>> likeliest = spans(own, at, mark).findFirst();
+                Optional<IntFunction<ColumnSum>> likeliest =
+                        spans(own, at, mark).findFirst();
                 int wrong = likeliest.map(span -> wrong(numbers, span, mark)).orElse(-1);
-                if (wrong >= 0 && spans(own, at, mark).noneMatch(span -> TotalCheck.of(numbers, span).matches() > 0 && wrong(numbers, span, mark) < 0)) {
-                    Question asked = Totals.question(row.line(), Decisions.shown(row.texts().get(0)), names.name(wrong), row.text(wrong), likeliest.orElseThrow().apply(wrong), Totals.LEAVE_OUT);
-                    decisions.decide(new Question(asked.kind(), asked.subject(), asked.scope(), asked.text(), List.of(asked.choices().get(0), Decisions.refusal())));
+                if (wrong >= 0
+                        && spans(own, at, mark)
+                                .noneMatch(span ->
+                                        TotalCheck.of(numbers, span).matches() > 0 && wrong(numbers, span, mark) < 0)) {
+                    Question asked = Totals.question(
+                            row.line(),
+                            Decisions.shown(row.texts().get(0)),
+                            names.name(wrong),
+                            row.text(wrong),
+                            likeliest.orElseThrow().apply(wrong),
+                            Totals.LEAVE_OUT);
+                    decisions.decide(new Question(
+                            asked.kind(),
+                            asked.subject(),
+                            asked.scope(),
+                            asked.text(),
+                            List.of(asked.choices().get(0), Decisions.refusal())));
                     break;
                 }
             }
@@ -123,7 +161,10 @@ for (int field = 0; field < sums.length; field++) {
             return TotalCheck.of(numbers, span).wrong();
         }
         return numbers.keySet().stream()
-                .filter(field -> span.apply(field).unreadable() == 0 && span.apply(field).count() > 0 && TotalCheck.of(numbers.subMap(field, field + 1), span).matches() == 0)
-                .findFirst().orElse(-1);
+                .filter(field -> span.apply(field).unreadable() == 0
+                        && span.apply(field).count() > 0
+                        && TotalCheck.of(numbers.subMap(field, field + 1), span).matches() == 0)
+                .findFirst()
+                .orElse(-1);
     }
 }

@@ -1,12 +1,13 @@
 package io.landfall.engine.layout.mark;
 
 import io.landfall.engine.layout.row.HeaderKey;
-import java.util.stream.IntStream;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.record.Row;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import io.landfall.format.record.Row;
-import io.landfall.engine.value.Vocabulary;
+import java.util.stream.IntStream;
+
 /** A text as words, numbers and signs. Case and spaces do not count, and {@code #} stands for any number or month. */
 public record Wording(String text, List<MatchResult> parts) {
     private static final Pattern PART = Pattern.compile("[\\p{L}\\p{M}]+|\\d+|\\S");
@@ -49,11 +50,12 @@ public record Wording(String text, List<MatchResult> parts) {
     }
 
     private boolean standsIn(Wording other, int from) {
-        return parts.size() <= other.parts.size() && IntStream.range(0, parts.size()).allMatch(at -> {
-            String own = parts.get(at).group();
-            String found = other.parts.get(from + at).group();
-            return own.equalsIgnoreCase(found) || (own.equals(ANY) && changes(found));
-        });
+        return parts.size() <= other.parts.size()
+                && IntStream.range(0, parts.size()).allMatch(at -> {
+                    String own = parts.get(at).group();
+                    String found = other.parts.get(from + at).group();
+                    return own.equalsIgnoreCase(found) || (own.equals(ANY) && changes(found));
+                });
     }
 
     /** Its first parts. */

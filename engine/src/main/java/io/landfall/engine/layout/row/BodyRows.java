@@ -1,6 +1,5 @@
 package io.landfall.engine.layout.row;
 
-import java.util.function.LongPredicate;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.LeftOut.Kind;
 import io.landfall.contract.reading.Question;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /** Sorts the records below the header into rows and lines that are left out. A loose line is judged by what follows it. */
@@ -64,7 +64,12 @@ public final class BodyRows {
      * @param groups receives each line that is left out as the name of a group
      * @param mayReorder whether the recommended answer comes first; under older contracts, programs rely on the numbers of answers
      */
-    public record Review(Map<Long, Kind> leftOut, LongPredicate isData, Consumer<Row> rows, Consumer<Row> groups, boolean mayReorder) {}
+    public record Review(
+            Map<Long, Kind> leftOut,
+            LongPredicate isData,
+            Consumer<Row> rows,
+            Consumer<Row> groups,
+            boolean mayReorder) {}
 
     private BodyRows(
             Frame frame,
@@ -127,8 +132,8 @@ public final class BodyRows {
             account.skip(row, known);
             totals.mark();
         } else if (review.isData().test(row.line())) {
-continueRows(row);
-} else if (isBlank
+            continueRows(row);
+        } else if (isBlank
                 && (row.misquoted()
                         || (shape.width() == 1
                                 && !row.isOfSheet()
@@ -146,7 +151,7 @@ continueRows(row);
             account.skip(row, Kind.SUBTOTAL);
             totals.mark();
         } else if (isRepeatedHeader(row)) {
-settleBlockTitles();
+            settleBlockTitles();
             settleAsFooter();
             account.skip(row, Kind.REPEATED_HEADER);
             totals.mark();
@@ -298,14 +303,14 @@ settleBlockTitles();
             return;
         }
         continueRows(row);
-}
+    }
 
-private void continueRows(Row row) throws UnreadableFileException {
-if (!pending.isEmpty() && rows > 0 && isItemBefore(row)) {
-pending.forEach(loose -> add(loose.row()));
-pending.clear();
-}
-settleBeforeData();
+    private void continueRows(Row row) throws UnreadableFileException {
+        if (!pending.isEmpty() && rows > 0 && isItemBefore(row)) {
+            pending.forEach(loose -> add(loose.row()));
+            pending.clear();
+        }
+        settleBeforeData();
         demoteTotal();
         gaps += previous.isPresent() && previous.get().line() + 1 < row.line() ? 1 : 0;
         afterRule = false;
@@ -365,23 +370,30 @@ settleBeforeData();
     }
 
     /** Short lines directly above a repeated header name the next block. */
-private void settleBlockTitles() throws UnreadableFileException {
-if (review.mayReorder() && shape.hasTypes() && pending.stream().allMatch(loose -> 2 * loose.row().size() < shape.width())) {
-for (Loose loose : pending) {
-account.skip(loose.row(), Kind.GROUP_HEADING);
-}
-pending.clear();
-}
-}
+    private void settleBlockTitles() throws UnreadableFileException {
+        if (review.mayReorder()
+                && shape.hasTypes()
+                && pending.stream().allMatch(loose -> 2 * loose.row().size() < shape.width())) {
+            for (Loose loose : pending) {
+                account.skip(loose.row(), Kind.GROUP_HEADING);
+            }
+            pending.clear();
+        }
+    }
 
-/** In an outline, a name at the level of the items around it is an item without figures. */
-private boolean isItemBefore(Row next) {
-return review.mayReorder() && shape.identifying().size() == 1 && next.marks().outline() > 0
-&& !hasHeadings && pending.stream().allMatch(loose -> !loose.isApart() && loose.row().marks().equals(next.marks())
-&& !loose.row().isBlank(shape.identifying().get(0)));
-}
+    /** In an outline, a name at the level of the items around it is an item without figures. */
+    private boolean isItemBefore(Row next) {
+        return review.mayReorder()
+                && shape.identifying().size() == 1
+                && next.marks().outline() > 0
+                && !hasHeadings
+                && pending.stream()
+                        .allMatch(loose -> !loose.isApart()
+                                && loose.row().marks().equals(next.marks())
+                                && !loose.row().isBlank(shape.identifying().get(0)));
+    }
 
-private void settleAsFooter() throws UnreadableFileException {
+    private void settleAsFooter() throws UnreadableFileException {
         boolean begun = afterTotal || hasEnded.orElse(false);
         for (Loose loose : pending) {
             begun |= Remarks.beginsFooter(loose.row(), shape, loose.isApart())

@@ -1,6 +1,5 @@
 package io.landfall.job.control.contracts;
 
-import java.util.regex.Pattern;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
@@ -27,13 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** {@code propose}: drafts a proposed contract once more, with other answers to its questions, other matches of headers or another name for a column. */
 public final class ProposeAgain implements Handler {
     private static final Pattern EDITS = Pattern.compile("[{,]\\s*\"set\"\\s*:");
 
-private final Hdfs hdfs;
+    private final Hdfs hdfs;
     private final ProposedContracts proposed;
     private final DraftFromInbox drafts;
     private final Clock clock;
@@ -57,11 +57,13 @@ private final Hdfs hdfs;
     }
 
     /** Changes are either edits, such as marks, or matches of headers. */
-private static ProposedContract changed(ProposedContract before, String changes) throws RefusedException {
-return EDITS.matcher(changes).find() ? before.withEdit(ContractChanges.named(Edit.parse(changes), before.contract())) : matched(before, changes);
-}
+    private static ProposedContract changed(ProposedContract before, String changes) throws RefusedException {
+        return EDITS.matcher(changes).find()
+                ? before.withEdit(ContractChanges.named(Edit.parse(changes), before.contract()))
+                : matched(before, changes);
+    }
 
-private static ProposedContract matched(ProposedContract before, String changes) throws RefusedException {
+    private static ProposedContract matched(ProposedContract before, String changes) throws RefusedException {
         Optional<ColumnChoices> chosen = ColumnChoices.parse(changes);
         Optional<HeaderTimeline> shown = before.survey().flatMap(Survey::headers);
         if (chosen.isEmpty() || shown.isEmpty()) {
