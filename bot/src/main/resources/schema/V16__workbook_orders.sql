@@ -6,6 +6,6 @@ create table workbook_order (
     attempts integer default 0 not null
 );
 
--- Its path on HDFS, once it is written. Receipts that waited for the job order theirs again.
+-- Its path on HDFS, once it is written. Those that the job was asked for are ordered again.
 alter table receipt add column workbook varchar;
 update receipt set command_id = null;

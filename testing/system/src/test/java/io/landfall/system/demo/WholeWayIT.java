@@ -377,6 +377,8 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
     }
 
     private static void assertThatRowsOpenWithoutTheJob() throws Exception {
+        Said down = cluster.command("down", "taskmanager"); // the supervisor would restart it
+        assertThat(down.exitCode()).as(down.toString()).isZero();
         FileRef file = entry("climate-daily", "weather-more.csv").file();
         String path = "climate-daily/" + file.fileId();
         await("the rejected rows", () -> page("/rejects/" + path).contains("value=\"Atlantis;\""));
