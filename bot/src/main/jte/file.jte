@@ -66,6 +66,9 @@
   @if(successor.isEmpty())
     @template.editor.hints(texts = texts, file = file)
   @endif
+  @if(file.known().hasSheet() && asked.filter(question -> !question.isDoubt()).isEmpty())
+    @template.sheet.offer(texts, file.file(), "file")
+  @endif
   @template.options(texts = texts, file = file, options = options)
   @if(file.rows().read() > 0)
     <dl class="numbers">

@@ -1,6 +1,7 @@
 @import io.landfall.bot.contracts.EditorForm
 @import io.landfall.bot.contracts.ShownHeaders
 @import io.landfall.bot.person.Person
+@import io.landfall.bot.sheet.SheetSource
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.event.EventData.Dataset
@@ -41,6 +42,7 @@
       @endfor
     </form>
   @endif
+  @template.sheet.offer(texts, SheetSource.fileOf(proposed), proposed.answered() < proposed.questions().size() ? "question" : "file")
   <div class="survey" data-proposal="${contract.sha256()}">
     @template.editor.understood(texts, form)
     @if(survey.isPresent())@template.editor.forecast(texts, contract, survey.get())@endif

@@ -27,5 +27,6 @@
       </div>
     @endfor
   </div>
+    @if(asked.first().hasSheet())@template.sheet.offer(texts, asked.file(), "question")@endif
 </div>
 @endif

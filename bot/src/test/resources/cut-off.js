@@ -29,7 +29,8 @@ function check(element, isScrolled) {
   } else if (style.overflowY === "hidden" && element.scrollHeight > element.clientHeight + 2) {
     report(element, "cut off below");
   }
-  if (!element.matches("svg, select")) {
+  // A grid scrolls like a spreadsheet.
+  if (!element.matches("svg, select, [role=grid]")) {
     [...element.children].forEach((child) => check(child, isScrolled || scrolls));
   }
 }

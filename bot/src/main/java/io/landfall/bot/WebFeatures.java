@@ -22,6 +22,7 @@ import io.landfall.bot.rows.RejectPages;
 import io.landfall.bot.rows.SamplePages;
 import io.landfall.bot.sender.ContactPages;
 import io.landfall.bot.sender.DeliveryPage;
+import io.landfall.bot.sheet.SheetPages;
 import io.landfall.bot.status.SystemPage;
 import io.landfall.bot.table.TablePages;
 import io.landfall.bot.upload.Uploads;
@@ -55,6 +56,7 @@ final class WebFeatures {
                         parts.settings.eraseAfter()),
                 new SamplePages(parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
                 new RejectPages(parts.database, parts.webCommands, parts.workerAnswers, parts.hdfs),
+                new SheetPages(parts.database, parts.files, parts.hdfs, parts.inbox, parts.worker, parts.webCommands),
                 this::addLinks,
                 new HistoryPages(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
                 new VersionActions(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),

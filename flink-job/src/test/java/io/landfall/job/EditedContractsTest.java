@@ -8,7 +8,9 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.FileHints;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.EventType;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
@@ -46,7 +48,7 @@ class EditedContractsTest {
     @BeforeAll
     static void startsTheJob() throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
-        for (String dataset : List.of("fruit", "nuts", "herbs")) {
+        for (String dataset : List.of("fruit", "nuts", "herbs", "roots")) {
             Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), """
                     apiVersion: v3.1.0
                     kind: DataContract
@@ -148,23 +150,27 @@ class EditedContractsTest {
     }
 
     @Test
-void draftsAProposalAgainWithItsMarksAndReadsTheNextFileByThem() throws Exception {
-String march = "Van,Trips,Hours\nRed,4,9\nBlue,5,7\nGrey,1,2\n\nPart,Bin,Pieces\nWheels\nrim,a,3\ntyre,b,5\n";
-propose("garage 2026-03.csv", march, "garage");
-ask("edit", "garage", Map.of("changes", json(Edit.of("trips", Attribute.MAXIMUM, "100"))));
-String marks = """
+    void draftsAProposalAgainWithItsMarksAndReadsTheNextFileByThem() throws Exception {
+        String march = "Van,Trips,Hours\nRed,4,9\nBlue,5,7\nGrey,1,2\n\nPart,Bin,Pieces\nWheels\nrim,a,3\ntyre,b,5\n";
+        propose("garage 2026-03.csv", march, "garage");
+        ask("edit", "garage", Map.of("changes", json(Edit.of("trips", Attribute.MAXIMUM, "100"))));
+        String marks = """
                 [{"set": "marks", "to": [{"mark": "header", "names": ["Part", "Bin", "Pieces"]},
                                          {"mark": "group", "like": {"traits": ["no-numbers"]}}]}]""";
 
-assertThat(ask("propose", "garage", Map.of("changes", marks))).contains("2 of 2 rows");
-propose("garage 2026-04.csv", march.replace("rim,a,3", "hub,c,4").replace("b,5", "b,6"), "garage");
-assertThat(proposedColumns("garage")).startsWith("part", "bin", "pieces", "category");
-ask("accept", "garage", Map.of());
-assertThat(values("category || part", job.closed("garage", "garage 2026-04.csv", 1))).containsExactly("Wheelshub", "Wheelstyre");
-assertThat(values("category || part", send("garage", "garage 2026-05.csv", "Part,Bin,Pieces\nDoors\nlock,d,2\nLamps\nbulb,e,7\n"))).containsExactly("Doorslock", "Lampsbulb");
-}
+        assertThat(ask("propose", "garage", Map.of("changes", marks))).contains("2 of 2 rows");
+        propose("garage 2026-04.csv", march.replace("rim,a,3", "hub,c,4").replace("b,5", "b,6"), "garage");
+        assertThat(proposedColumns("garage")).startsWith("part", "bin", "pieces", "category");
+        ask("accept", "garage", Map.of());
+        assertThat(values("category || part", job.closed("garage", "garage 2026-04.csv", 1)))
+                .containsExactly("Wheelshub", "Wheelstyre");
+        assertThat(values(
+                        "category || part",
+                        send("garage", "garage 2026-05.csv", "Part,Bin,Pieces\nDoors\nlock,d,2\nLamps\nbulb,e,7\n")))
+                .containsExactly("Doorslock", "Lampsbulb");
+    }
 
-@Test
+    @Test
     void namesAnEditedProposalAndRemembersWhichFilesJoinIt() throws Exception {
         propose("Тверь 2026-01.csv", "Книга,Выдач\nСказки,3\nСтихи,400\n", "tver");
         assertThat(ask("edit", "tver", Map.of("changes", json(Edit.of("vydach", Attribute.MAXIMUM, "100")))))
@@ -218,6 +224,45 @@ assertThat(values("category || part", send("garage", "garage 2026-05.csv", "Part
                 .containsExactly("Alder501.00", "Birch502.00");
         assertThat(values("fuel", job.closed("ferry", "ferry 2026-02.csv", 1))).containsExactly("503", "504");
         assertThat(values("fuel", job.closed("ferry", "ferry 2026-03.csv", 1))).containsExactly("603", "604");
+    }
+
+    @Test
+    void readsAMarkedFileAgainWithThoseThatWaitForTheSameReason() throws Exception {
+        send("roots", "stored.csv", "item,kilos\nturnip,9\nspare,40\n");
+        LedgerEntry marked = send("roots", "a.csv", "item,kilos\nbeet,2\nspare,30\nleek,5\nTotal,7\n");
+        assertThat(marked.question()).isPresent();
+        send("roots", "b.csv", "item,kilos\ncarrot,3\nspare,20\nradish,8\nTotal,11\n");
+        send("roots", "other.csv", "item,weight\nyam,7\n");
+        String marks = """
+                [{"set": "marks", "to": [{"mark": "no-data", "like": {"text": "spare"}}]}]""";
+        String fileId = marked.file().fileId();
+
+        assertThat(ask("edit", "roots", Map.of("changes", marks, "fileId", fileId)))
+                .contains("2 files are read again");
+        assertThat(values("item", job.closed("roots", "a.csv", 2))).containsExactly("beet", "leek");
+        assertThat(values("item", job.closed("roots", "b.csv", 2))).containsExactly("carrot", "radish");
+
+        ask("edit", "roots", Map.of("changes", marks, "fileId", fileId, "olderContracts", "true"));
+        assertThat(values("item", job.closed("roots", "stored.csv", 2))).containsExactly("turnip");
+        assertThat(ask("propose", Layout.NO_DATASET, Map.of("name", "roots/other.csv")))
+                .contains("No such file");
+    }
+
+    @Test
+    void proposesAContractForAFileThatOnlyMarksMakeReadable() throws Exception {
+        job.drop("", "towns.csv", "Town,Boxes\nOgre,4\nTalsi,7\nBoxes,Town\nRiga,5\n".getBytes(StandardCharsets.UTF_8));
+        FileRef unread = new FileRef(Layout.NO_DATASET, FileRef.idOf(Layout.NO_DATASET, "towns.csv"), 1, "towns.csv");
+        RunningJob.await(
+                "its refusal",
+                () -> RunningJob.event(unread, EventType.FILE_ARRIVED).isPresent());
+        String marks = """
+                [{"set": "marks", "to": [{"mark": "rows-before", "like": {"text": "Boxes"}}]}]""";
+
+        assertThat(ask("propose", Layout.NO_DATASET, Map.of("name", "towns.csv", "changes", marks)))
+                .contains("2 of 2 rows");
+        ask("accept", "towns", Map.of());
+
+        assertThat(values("town", job.closed("towns", "towns.csv", 1))).containsExactly("Ogre", "Talsi");
     }
 
     private static List<String> proposedColumns(String proposal) throws Exception {

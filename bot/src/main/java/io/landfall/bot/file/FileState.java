@@ -494,4 +494,17 @@ public record FileState(
         return new EventData.FileSealed(
                 all.file(), all.rows(), all.contractVersion(), all.ledgerPath(), List.of(), List.of(), all.unusual());
     }
+
+    /** Whether people can see and mark how it is read. */
+    public boolean hasSheet() {
+        boolean isInInbox = waitEnd().isEmpty() && (waitsForProposal() || waitsFor(WaitReason.TABLE));
+        boolean hasLanded = is(
+                FileStatus.COUNTS,
+                FileStatus.AMBER,
+                FileStatus.WAITS,
+                FileStatus.FAILED,
+                FileStatus.REPLACED,
+                FileStatus.LEFT_OUT);
+        return !file.wasCollected() && (isInInbox || (hasLanded && !hasNoDataset()));
+    }
 }

@@ -14,6 +14,10 @@ public enum WaitReason {
     FOLDER,
     /** No contract can be proposed for it. */
     OTHER_PLACE,
+    /** No table was found in it. */
+    TABLE,
+    /** Marks have given it a proposal, under which it is listed from now on. */
+    NOTHING,
     FEWER_PROPOSALS,
     SPACE,
     OTHER;
@@ -25,6 +29,8 @@ public enum WaitReason {
             case "wait.companions", "wait.data-file" -> OTHER_FILE;
             case "wait.folder", "wait.named-folder", "wait.same-columns" -> FOLDER;
             case "wait.too-long-to-propose", "wait.other-place" -> OTHER_PLACE;
+            case "wait.table" -> TABLE;
+            case "marked.proposed" -> NOTHING;
             case "wait.many-proposals" -> FEWER_PROPOSALS;
             case "wait.space", "wait.disk" -> SPACE;
             default -> withoutCode(reason.english());

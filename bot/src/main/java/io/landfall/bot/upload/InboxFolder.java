@@ -14,6 +14,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -103,6 +104,19 @@ public final class InboxFolder {
     /** Shows that a person sent a file, or its top folder, for a new dataset. */
     void markAsNew(String path) throws IOException {
         put(InboxNames.newMarker(path.split("/", 2)[0]), InputStream.nullInputStream());
+    }
+
+    /** The file at a path that begins with the real name of its folder. Below that folder it follows no links. */
+    public Optional<Path> find(String path) {
+        String[] names = path.split("/", -1);
+        Path file = inbox;
+        for (int i = 0; i < names.length; i++) {
+            file = file.resolve(names[i]);
+            if (names[i].equals("..") || (i > 0 && Files.isSymbolicLink(file))) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(file).filter(found -> Files.isRegularFile(found, LinkOption.NOFOLLOW_LINKS));
     }
 
     /** Where a path is on this machine. */

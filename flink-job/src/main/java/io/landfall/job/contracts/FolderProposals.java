@@ -116,7 +116,7 @@ final class FolderProposals {
         return new Drafted(read.files(), waits, main);
     }
 
-    private List<ProposedContract> stored() throws IOException {
+    List<ProposedContract> stored() throws IOException {
         List<ProposedContract> all = new ArrayList<>();
         for (String name : hdfs.names(Layout.DRAFTS)) {
             if (name.endsWith(JSON) && !name.startsWith(".")) {
@@ -216,19 +216,13 @@ final class FolderProposals {
     }
 
     private Wait proposeNew(Read read, Kind kind, boolean isWanted) throws IOException {
-        List<String> proposals = hdfs.names(Layout.DRAFTS);
-        if (proposals.size() >= MAX_PROPOSALS) {
+        if (hdfs.names(Layout.DRAFTS).size() >= MAX_PROPOSALS) {
             return Wait.of(Message.of("wait.many-proposals").with("proposals", MAX_PROPOSALS));
         }
         Map<String, DatasetContract> inForce = contracts.latest().byDataset();
         String folder = read.files().folder();
         String title = folder.isEmpty() ? FileKind.stem(kind.lead().name()) : read.title(kind);
-        Predicate<String> isTaken = name -> inForce.containsKey(name)
-                || proposals.contains(name + JSON)
-                || (folder.isEmpty() && Files.isDirectory(inbox.resolve(name)));
-        String dataset = FileRef.isDataset(title) && title.equals(folder) && !isTaken.test(title)
-                ? title
-                : CleanNames.freeDataset(title, isTaken);
+        String dataset = freeName(folder, title);
         ProposedContract proposed;
         try {
             proposed = drafts.draft(read, kind, dataset, Optional.empty(), List.of(), Map.of());
@@ -252,6 +246,18 @@ final class FolderProposals {
         return waitFor(proposed, similar);
     }
 
+    /** A name for the dataset of files in a folder, or in the inbox itself. */
+    String freeName(String folder, String title) throws IOException {
+        List<String> proposals = hdfs.names(Layout.DRAFTS);
+        Map<String, DatasetContract> inForce = contracts.latest().byDataset();
+        Predicate<String> isTaken = name -> inForce.containsKey(name)
+                || proposals.contains(name + JSON)
+                || (folder.isEmpty() && Files.isDirectory(inbox.resolve(name)));
+        return FileRef.isDataset(title) && title.equals(folder) && !isTaken.test(title)
+                ? title
+                : CleanNames.freeDataset(title, isTaken);
+    }
+
     private static Message otherPlace(Exception why, Map<String, DatasetContract> inForce) {
         List<String> names = inForce.values().stream()
                 .map(DatasetContract::folder)
@@ -265,7 +271,7 @@ final class FolderProposals {
         return names.isEmpty() ? place : Message.all(List.of(place, folders));
     }
 
-    private static Wait waitFor(ProposedContract proposed, Optional<SimilarContract> similar) {
+    static Wait waitFor(ProposedContract proposed, Optional<SimilarContract> similar) {
         List<Message> asides = new ArrayList<>();
         if (proposed.paths().size() > 1) {
             asides.add(Message.of("draft.tried-on").with("file", WaitingFiles.nameOf(proposed.source())));

@@ -232,7 +232,7 @@ final class UnknownFiles {
     }
 
     /** The event has the file's later name in its dataset, so that all it waits for and goes through is about one file. */
-    private static StageEvent waiting(UnknownFile file, String dataset, Message reason) {
+    static StageEvent waiting(UnknownFile file, String dataset, Message reason) {
         String name = dataset.equals(Layout.NO_DATASET)
                 ? file.name()
                 : file.name().substring(file.name().indexOf('/') + 1);

@@ -14,11 +14,12 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.control.contracts.AcceptContract;
 import io.landfall.job.control.contracts.CheckContract;
+import io.landfall.job.control.contracts.EditAndReadAgain;
 import io.landfall.job.control.contracts.EditContract;
 import io.landfall.job.control.contracts.ExtendContract;
 import io.landfall.job.control.contracts.JoinDataset;
 import io.landfall.job.control.contracts.MatchColumns;
-import io.landfall.job.control.contracts.ProposeAgain;
+import io.landfall.job.control.contracts.ProposeForFile;
 import io.landfall.job.control.contracts.RevertContract;
 import io.landfall.job.control.contracts.TryContract;
 import io.landfall.job.control.corrections.CorrectRows;
@@ -96,7 +97,7 @@ public final class Control {
         for (Verb verb : Verb.values()) {
             if (verb.recipient() == Verb.Recipient.JOB) {
                 Handler handler = switch (verb) {
-                    case PROPOSE -> new ProposeAgain(hdfs, settings.inbox(), clock);
+                    case PROPOSE -> new ProposeForFile(contracts, hdfs, settings.inbox(), clock);
                     case ACCEPT -> new AcceptContract(contracts, hdfs, settings.inbox(), clock);
                     case LAND -> new LandCollected(contracts, hdfs);
                     case SAMPLE -> new SampleFile(contracts, hdfs);
@@ -119,7 +120,9 @@ public final class Control {
                     case FAIL -> new FailFile(contracts, hdfs, clock);
                     case CHECK -> new CheckContract(hdfs);
                     case TRY -> new TryContract(contracts, hdfs, settings.inbox(), clock);
-                    case EDIT -> new EditContract(contracts, hdfs, settings.inbox(), clock);
+                    case EDIT ->
+                        new EditAndReadAgain(
+                                new EditContract(contracts, hdfs, settings.inbox(), clock), contracts, hdfs, each);
                     case REVERT -> new RevertContract(contracts, hdfs, settings.inbox(), clock);
                     case EXTEND -> new ExtendContract(contracts, hdfs, each, clock);
                     case MATCH -> new MatchColumns(contracts, hdfs);
@@ -202,7 +205,7 @@ public final class Control {
             Given refused = new Given(order.verb(), order.arguments(), Outcome.REFUSED, message, clock.instant());
             return claims(event, refused, Answer.refused(message));
         }
-        boolean repeats = verb(order.verb()).changesFiles() && before.outcome() == Outcome.DONE;
+        boolean repeats = verb(order.verb()).changesFiles(order.arguments()) && before.outcome() == Outcome.DONE;
         return claims(event, before, repeats ? carryOut(order) : Answer.done(Message.NONE));
     }
 

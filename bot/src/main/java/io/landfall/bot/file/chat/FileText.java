@@ -132,6 +132,9 @@ public final class FileText {
                         text.say("file.again").line();
                     }
                 });
+        if (state.hasSheet() && (state.is(FileStatus.FAILED) || state.waitsFor(WaitReason.TABLE))) {
+            text.say("sheet.offer.chat").line();
+        }
         state.report()
                 .ifPresent(
                         news -> writeSaid(text.line(), news.made() ? "file.report" : "file.no-report", news.message()));

@@ -52,6 +52,9 @@ final class QuestionText {
             Button lasting = new Button(number + texts.get("question.lasting"), action + asked.action(place, true));
             buttons.add(asked.canLast(place) ? List.of(once, lasting) : List.of(once));
         }
+        if (!asked.isDoubt() && asked.first().hasSheet()) {
+            text.line().say("sheet.offer.chat").line();
+        }
         return new Content.Text(text.markup(), buttons, false);
     }
 }

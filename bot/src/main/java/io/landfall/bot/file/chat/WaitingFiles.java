@@ -6,6 +6,7 @@ import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.file.WaitEnd;
+import io.landfall.bot.file.WaitReason;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.web.PageChanges;
 import io.landfall.contract.dataset.DatasetContract;
@@ -57,7 +58,9 @@ public final class WaitingFiles {
     }
 
     private Optional<WaitEnd> end(FileState state) {
-        if (state.waitEnd().equals(Optional.of(WaitEnd.TAKEN)) || isTaken(state)) {
+        if (state.waitEnd().equals(Optional.of(WaitEnd.TAKEN))
+                || state.waitsFor(WaitReason.NOTHING)
+                || isTaken(state)) {
             return Optional.of(WaitEnd.TAKEN);
         }
         Optional<WaitEnd> seen = hasLeft(state) ? Optional.of(WaitEnd.LEFT) : Optional.empty();

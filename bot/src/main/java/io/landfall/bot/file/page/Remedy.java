@@ -15,6 +15,7 @@ public enum Remedy {
     REVIEW_PROPOSAL(Way.LINK, "/datasets/{dataset}", true),
     CHOOSE_DATASET(Way.LINK, "/files/{key}", true),
     OTHER_PROPOSALS(Way.LINK, "/datasets", false),
+    SHOW_SHEET(Way.LINK, "/files/{key}/sheet", true),
     EDIT_CONTRACT(Way.LINK, "/datasets/{dataset}/edit", false),
     FREE_SPACE(Way.LINK, "/?show=stored&dataset={dataset}", false),
     REINSTATE(Way.COMMAND, "/datasets/{dataset}/versions/{other}/reinstate", false),
@@ -52,6 +53,7 @@ public enum Remedy {
                 .orElse(List.of());
         return all.stream()
                 .filter(remedy -> remedy.way != Way.UPLOAD || !file.file().wasCollected())
+                .filter(remedy -> remedy != SHOW_SHEET || file.known().hasSheet())
                 .toList();
     }
 
@@ -72,12 +74,14 @@ public enum Remedy {
 
     private static List<Remedy> ofFailed(FileView file) {
         if (file.hasTooManyRejects()) {
-            return List.of(CORRECT_ROWS, SEND_INSTEAD, EDIT_CONTRACT);
+            return List.of(CORRECT_ROWS, SHOW_SHEET, SEND_INSTEAD, EDIT_CONTRACT);
         }
         if (file.known().failedAs(FailureKind.NO_DATE)) {
-            return List.of(SEND_RENAMED, SEND_INSTEAD, EDIT_CONTRACT);
+            return List.of(SEND_RENAMED, SHOW_SHEET, SEND_INSTEAD, EDIT_CONTRACT);
         }
-        return file.known().hasNoDataset() ? List.of(SEND_INSTEAD) : List.of(SEND_INSTEAD, EDIT_CONTRACT, REPROCESS);
+        return file.known().hasNoDataset()
+                ? List.of(SEND_INSTEAD)
+                : List.of(SEND_INSTEAD, SHOW_SHEET, EDIT_CONTRACT, REPROCESS);
     }
 
     private static List<Remedy> ofCounting(FileView file, boolean hasRejects) {
@@ -97,6 +101,8 @@ public enum Remedy {
             case OTHER_FILE -> List.of(SEND_BESIDE);
             case FOLDER -> List.of(CHOOSE_DATASET);
             case OTHER_PLACE -> List.of(CHOOSE_DATASET, SEND_INSTEAD);
+            case TABLE -> List.of(SHOW_SHEET, SEND_INSTEAD);
+            case NOTHING -> List.of();
             case FEWER_PROPOSALS -> List.of(OTHER_PROPOSALS);
             case SPACE -> List.of(FREE_SPACE);
             case OTHER -> List.of(SEND_INSTEAD);
@@ -122,6 +128,6 @@ public enum Remedy {
 
     /** The text of its button. */
     public String label(Texts texts) {
-        return texts.get("overview.remedy." + name());
+        return texts.get(this == SHOW_SHEET ? "sheet.open" : "overview.remedy." + name());
     }
 }

@@ -70,6 +70,9 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
 
     private List<String> lines(Terminal terminal, String state) {
         List<String> lines = new ArrayList<>(withoutCommand(terminal, state));
+        if (Doubt.versionOf(id).isEmpty()) {
+            lines.add(terminal.dim("  If no answer fits, open the file on the web page and press \"Show the sheet\"."));
+        }
         lines.add("  ./landfall answer " + dataset + " <number> --question " + shellWord(id)
                 + (canLast() ? " [--from-now-on]" : ""));
         return lines;

@@ -80,7 +80,7 @@ public final class FailFile implements Handler {
     }
 
     /** Whether this command has failed a generation. */
-    static boolean hasFailed(LedgerEntry entry) {
+    public static boolean hasFailed(LedgerEntry entry) {
         return entry.failure()
                 .filter(failure -> failure.reason().equals(REASON))
                 .isPresent();

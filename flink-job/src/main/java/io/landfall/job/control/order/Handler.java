@@ -27,4 +27,9 @@ public interface Handler {
     default boolean changesFiles() {
         return false;
     }
+
+    /** The same for a verb of which only some commands do. */
+    default boolean changesFiles(Map<String, String> arguments) {
+        return changesFiles();
+    }
 }

@@ -453,6 +453,14 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
     }
 
     @Test
+    @Order(10)
+    void readsAMisreadTableAndItsNextMonthAfterThreeMarks() throws Exception {
+        try (Browser browser = Browser.start(folder.resolve("sheet"), false)) {
+            new SheetTrial(browser, cluster.system().pageAddress(), folder, published).run();
+        }
+    }
+
+    @Test
     @Order(11)
     void fetchesWhatAnApiHasAndRepeatsNoRequestWhenTheCollectorIsKilled() throws Exception {
         new FetchTrial(cluster, published::ask, published::cqlCommand).run(folder);

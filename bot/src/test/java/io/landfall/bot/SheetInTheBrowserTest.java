@@ -1,0 +1,124 @@
+package io.landfall.bot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.chat.Browser;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.text.SecretCode;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.preview.FileSheetRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** The sheet of a file in the inbox, read by the real engine. {@code SheetTrial} follows saved marks through the whole system. */
+class SheetInTheBrowserTest {
+    private static final String IDLE = "#sheet[aria-busy=false] ";
+    private static final String START = "{\"pointings\": [], \"sheet\": \"\", \"from\": 1}";
+
+    /** 600 items of 2 pieces, and two lines that are none. */
+    private static final String TABLE = IntStream.rangeClosed(1, 600)
+            .mapToObj(item -> "<b>Bolt</b> " + item + ";2;A\n")
+            .collect(Collectors.joining(
+                    "", "Item;Pieces;Shelf\nPromised in week 1;71;A\n", "Promised in week 2;33;B\n"));
+
+    @TempDir
+    Path folder;
+
+    /** Returns the address of its sheet. */
+    private String waitingFile(Offices offices) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("inbox/shop")).resolve("bolts.csv"), TABLE);
+        FileRef file =
+                new FileRef(Layout.NO_DATASET, FileRef.idOf(Layout.NO_DATASET, "shop/bolts.csv"), 1, "shop/bolts.csv");
+        Instant now = offices.lone.clock.instant();
+        offices.lone.job.take(StageEvent.ofFile(
+                file,
+                now,
+                new EventData.FileArrived(
+                        file,
+                        1,
+                        now,
+                        EventData.ArrivalState.WAITING,
+                        Message.of("wait.table").with("reason", "none"))));
+        offices.lone.worker.answer(
+                FileSheetRequest.class,
+                request -> request.carryOut(Hdfs.connect(folder.toUri().toString())));
+        return "/files/" + file.key() + "/sheet";
+    }
+
+    @Test
+    void marksWithTheKeyboardTakesMarksBackAndSavesThem() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT);
+                Browser browser = Browser.start(folder.resolve("profile"), true)) {
+            waitingFile(offices);
+            browser.size(1366, 1000);
+            browser.driver().get(offices.address("/"));
+            browser.driver().get(browser.awaitLink("tr", "bolts.csv", "a[href$='/sheet']"));
+            browser.await(IDLE + "#figures", "1,304");
+            assertThat(browser.await("#lines [data-number='3']").getText()).contains("data", "<b>Bolt</b> 1");
+
+            browser.await("#lines .tabulator-tableholder").sendKeys(Keys.ARROW_DOWN, Keys.ENTER);
+            browser.driver()
+                    .switchTo()
+                    .activeElement()
+                    .sendKeys(Keys.TAB.toString().repeat(6), Keys.ENTER);
+            browser.await(IDLE + "#figures", "1,200");
+            browser.await("#selection").sendKeys(Keys.chord(Keys.CONTROL, "a"), "603", Keys.ENTER);
+            browser.await(IDLE + "#lines [data-number='603']", "left out");
+            assertThat(browser.complaints(URI.create(offices.address("/")))).isEmpty();
+            PageFit.check(browser);
+
+            browser.click("#marks button", "");
+            browser.await(IDLE + "#figures", "1,304");
+            browser.click("#undo", "");
+            browser.await(IDLE + "#figures", "1,200");
+            browser.click("#save", "");
+            browser.await("#drop");
+
+            assertThat(offices.commands()).singleElement().satisfies(command -> {
+                assertThat(command.verb()).isEqualTo("propose");
+                assertThat(command.arguments()).containsEntry("name", "shop/bolts.csv");
+                assertThat(command.arguments().get("changes")).containsIgnoringCase("promised");
+            });
+        }
+    }
+
+    @Test
+    void refusesViewersWrongRequestsAndLinksOutOfTheInbox() throws Exception {
+        try (Offices offices = Offices.withLogins(folder)) {
+            String sheet = waitingFile(offices);
+            String view = sheet + "/view";
+            SecretCode login = SecretCode.random();
+            String[] cookie = {"Cookie", "session=" + login.text()};
+            offices.sql("insert into person values (7, 'Clerk', 'VIEWER', '')");
+            offices.sql("insert into web_login values (?, 7, '2100-01-01', false)", login.sha256());
+            assertThat(offices.ask("POST", view, START, cookie).statusCode()).isEqualTo(403);
+            assertThat(offices.ask("POST", sheet, "changes=[]", cookie).statusCode())
+                    .isEqualTo(403);
+
+            offices.sql("update person set role = 'SENDER' where name = 'Clerk'");
+            assertThat(offices.ask("POST", view, START, cookie).body()).contains("Bolt");
+            for (String wrong : List.of("", "null", "{}", START.replace("[]", "[null]"), START.replace("[]", "[{}]"))) {
+                assertThat(offices.ask("POST", view, wrong, cookie).statusCode())
+                        .as(wrong)
+                        .isEqualTo(400);
+            }
+
+            Path file = folder.resolve("inbox/shop/bolts.csv");
+            Files.createSymbolicLink(file, Files.move(file, folder.resolve("outside.csv")));
+            assertThat(offices.ask("POST", view, START, cookie).body()).contains("no longer in the inbox");
+        }
+    }
+}
