@@ -11,16 +11,27 @@ private static final int MIN_ROWS = 4;
 
 private TableWidth() {}
 
-/** The usual size of some rows, or that of a wider block at their end which has more values than all lines above it. */
+/** The usual size of some rows, or that of wider measurements at their end. */
 static int of(List<Row> rows) {
 int usual = Frame.usualSize(rows);
-int last = rows.isEmpty() ? 0 : rows.get(rows.size() - 1).size();
+return endWithMeasurements(rows) ? Math.max(usual, rows.get(rows.size() - 1).size()) : usual;
+}
+
+/** Whether most lines are above a block of one size, which is mostly values and has more of them than all those lines. */
+static boolean endWithMeasurements(List<Row> rows) {
+int size = rows.isEmpty() ? 0 : rows.get(rows.size() - 1).size();
 int from = rows.size();
-while (last > usual && from > 0 && rows.get(from - 1).size() == last) {
+while (from > 0 && rows.get(from - 1).size() == size) {
 from--;
 }
-return rows.size() - from >= MIN_ROWS && values(rows.subList(from, from + 1)) == 0
-&& values(rows.subList(from, rows.size())) > values(rows.subList(0, from)) ? last : usual;
+List<Row> block = rows.subList(from, rows.size());
+if (size < 3 || block.size() < MIN_ROWS || block.size() > from) {
+return false;
+}
+long values = values(block);
+return 2 * values > (long) size * block.size()
+&& values > values(rows.subList(0, from))
+&& rows.stream().anyMatch(row -> row.extent() == size && values(List.of(row)) == 0);
 }
 
 private static long values(List<Row> rows) {

@@ -41,6 +41,7 @@ public final class SecondLook {
     private final MarkedRows marked;
 private final Figures figures;
     private final LastBlock block;
+private final SparseLines sparse;
  private final PartLines parts = new PartLines();
     private final List<Line> lines = new ArrayList<>();
     private final Map<Long, LeftOut.Kind> leftOut = new HashMap<>();
@@ -55,6 +56,7 @@ this.marked = marked;
         this.doubts = doubts;
         this.figures = new Figures(frame, shape);
         this.block = new LastBlock(shape, figures);
+this.sparse = new SparseLines(shape, figures);
     }
 
     /** Sorts the records below a header into rows and lines that are left out. The lines of a fixed form stay, and raise no doubt. */
@@ -96,6 +98,7 @@ if (marked.isData(row.line())) {
 return;
 }
         block.add(row);
+sparse.add(row);
         collect(row, false);
     }
 
@@ -136,8 +139,24 @@ return;
             judgeSums();
         } else if (limit == MAX_ROWS) {
             refuse("long", Message.of("look.too-long").with("max", MAX_ROWS));
-        }
-    }
+}
+judgeSparseLines();
+}
+
+private void judgeSparseLines() throws UnreadableFileException {
+List<Line> headings = remaining(sparse.headings(!levels.isEmpty()));
+if (!headings.isEmpty() && doubts.leavesOut("headings", frame, Message.of("look.headings").with("lines", Doubts.named(headings)))) {
+leaveOut(headings, LeftOut.Kind.GROUP_HEADING);
+}
+List<Line> closing = remaining(sparse.closing());
+if (!closing.isEmpty() && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(closing)))) {
+leaveOut(closing, LeftOut.Kind.FOOTER);
+}
+}
+
+private List<Line> remaining(List<Line> found) {
+return found.stream().filter(line -> !leftOut.containsKey(line.number())).toList();
+}
 
     private void judgeLastLines() throws UnreadableFileException {
 List<Line> last = block.find();
