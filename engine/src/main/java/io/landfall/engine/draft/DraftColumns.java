@@ -143,6 +143,10 @@ final class DraftColumns {
                             || header.isEmpty()
                             || headers.getOrDefault(header, 0L) > 1
                             || !header.equals(column.header));
+            if (isUnclear && position > FileSample.MAX_COLUMNS) {
+                throw new UnreadableFileException(
+                        "too-many-columns", Message.of("reading.many-columns").with("max", FileSample.MAX_COLUMNS));
+            }
             String called = !first.isGrid() && ends.getOrDefault(lastStep(header), 0L) == 1 ? lastStep(header) : header;
             String name = questions.name(names.column(called, position));
             byName.put(name, column);

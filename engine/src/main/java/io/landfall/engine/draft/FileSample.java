@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /** What a draft has read of one file: the headers of its tables, what their values are like, and some rows. */
 final class FileSample {
-    private static final int MAX_COLUMNS = 5_000;
+    static final int MAX_COLUMNS = 5_000;
     private static final int MIN_EXAMINED = 200;
     private static final int MIN_EXAMINED_OF_SAMPLE = 10;
 

@@ -25,8 +25,8 @@ class CentralCharsetsTest {
                 "Data księgowania;Tytuł;Ilość\nOpłata za prąd;Łódź;Kraków;12 zł;Gdańsk",
                 "Číslo účtu;Částka;Měna;Zpráva pro příjemce\nNákup zboží;Plzeň;Poštovné;Müller",
                 "Dátum;Množstvo;Dodávateľ\nKošice;Žilina;mäso;päť;čerešne",
-                "Megnevezés;Hőmérséklet °C;Fűtés\nGyőr;Gödöllő;szőlő;műszaki díj",
-                "Količina;Plaćeno;Dobavljač\nĐakovo;Šibenik;Varaždin;voće",
+                "Megnevezés;Hőmérséklet °C;Fűtés\nGyőr;Gödöllő;szőlő;műszaki díj;előírás",
+                "Količina;Plaćeno;Dobavljač\nĐakovo;Šibenik;Varaždin;voće;građa",
                 "Preţ;Judeţ;Bucăţi\nBraşov;Bacău;Târgovişte;brânză"
             })
     void findsEachCharsetOfALanguage(String text) throws IOException {

@@ -189,7 +189,8 @@ public final class ColumnNames {
         int bottom = 0;
         for (int to = 1; to <= end && most < inFile.size(); to++) {
             for (int from = to - 1;
-                    from >= Math.max(0, to - MAX_HEIGHT) && head.get(from).size() > most;
+                    from >= Math.max(0, to - MAX_HEIGHT)
+                            && Math.max(head.get(from).size(), head.get(to - 1).size()) > most;
                     from--) {
                 Frame frame = withoutGroups(Frame.of(head, from, to));
                 int count = count(frame.names());
