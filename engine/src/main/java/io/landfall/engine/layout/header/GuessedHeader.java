@@ -54,7 +54,7 @@ public final class GuessedHeader {
     private Frame aboveValues() throws UnreadableFileException {
         int data = firstData();
         int bottom = data - 1;
-        while (bottom >= 0 && !isNames(bottom)) {
+        while (bottom >= 0 && (!isNames(bottom) || isDistantComment(bottom, data))) {
             bottom--;
         }
         if (NumberedHeader.isCertain(rows, data, shape)
@@ -145,7 +145,12 @@ public final class GuessedHeader {
                 && row.texts().stream().noneMatch(text -> CellKind.of(text).isTyped());
     }
 
-    private boolean isRepetition(int at) {
+    /** Among many comments, some have about as many words as the table has fields. */
+private boolean isDistantComment(int at, int data) {
+return data - at > 2 * MAX_HEIGHT && rows.get(at).text(0).matches("[#*%]") && rows.get(at + 1).text(0).startsWith(rows.get(at).text(0));
+}
+
+private boolean isRepetition(int at) {
         return rows.subList(0, at).stream()
                 .anyMatch(row -> row.cells().equals(rows.get(at).cells()));
     }
