@@ -32,7 +32,10 @@ final class YamlText {
     private static final Pattern UNPRINTABLE =
             Pattern.compile("[\\x7f-\\x9f\\x{2028}\\x{2029}\\x{feff}\\x{fffe}\\x{ffff}]");
 
-    private final String text;
+    /** A new list with more characters gets a line for each item. */
+ private static final int MAX_FLOW_LENGTH = 160;
+
+private final String text;
     private final String lineEnd;
     private final JsonNode before;
     private final ObjectNode tree;
@@ -221,11 +224,18 @@ final class YamlText {
     }
 
     private static boolean isTable(JsonNode value) {
-        return value.path(0).isObject();
-    }
+        return value.path(0).isObject() || hasLongList(value);
+}
+
+private static boolean hasLongList(JsonNode value) {
+return value.isArray() ? flow(value).length() > MAX_FLOW_LENGTH : value.valueStream().anyMatch(YamlText::hasLongList);
+}
 
     private static String blockMember(Map.Entry<String, JsonNode> member, String newLine) {
-        return isTable(member.getValue())
+        if (member.getValue().isObject() && hasLongList(member.getValue())) {
+return member.getValue().properties().stream().map(inner -> newLine + "  " + blockMember(inner, newLine + "  ")).collect(Collectors.joining("", scalar(member.getKey()) + ":", ""));
+}
+return isTable(member.getValue())
                 ? member.getValue()
                         .valueStream()
                         .map(item -> blockItem(item, newLine + "  "))

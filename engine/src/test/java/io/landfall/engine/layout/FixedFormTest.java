@@ -8,6 +8,8 @@ import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.engine.draft.ContractDraft;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +24,7 @@ class FixedFormTest {
             of which overtime;11;EUR;58;203
             Fuel;20;EUR;412;1999
             Total;30;EUR;1143;5106
-            Headcount;40;people;12;12
+            Headcount;40;people;12;x
             Late trips;50;%;3;4
             """;
 
@@ -84,6 +86,15 @@ class FixedFormTest {
     }
 
     @Test
+void shortensTheLongNameOfASender() throws IOException {
+String name = "Municipal Institution for the Upkeep of Roads and Bridges of the Eastern Hills";
+DatasetContract contract = draft(TITLE.replace("East", name) + TABLE).contract();
+
+assertThat(contract.senders().ofRows(List.of("depot"), List.of(List.of(Optional.of(name)))))
+.contains("…the Upkeep of Roads and Bridges of the Eastern Hills");
+}
+
+@Test
     void anotherSpellingIsTheSameLine() throws IOException {
         assertThat(Reading.of(draft(TITLE + TABLE).contract(), TITLE + TABLE.replace("Fuel;20", "- fuel:;020")).rows()).hasSize(7);
     }

@@ -32,7 +32,10 @@ public final class TitleColumns {
     /** Reason for a file whose title lacks a value. */
     public static final String REASON = "no-title";
 
-    private TitleColumns() {}
+    /** Leaves room for a number within the longest name of a sender. */
+ private static final int MAX_NAME_LENGTH = 55;
+
+private TitleColumns() {}
 
     /**
      * The values to pin for one table.
@@ -119,12 +122,21 @@ public final class TitleColumns {
                 .byMarks(ofSender(contract).stream().toList())
                 .apply(List.of(Optional.of(text)))
                 .or(() -> contract.senders().all().stream()
-                        .filter(sender -> sender.allNames().stream().map(HeaderKey::of).anyMatch(HeaderKey.of(text)::equals))
+                        .filter(sender -> Stream.concat(sender.allNames().stream(), sender.mark().map(Sender.Mark::text).stream()).map(HeaderKey::of).anyMatch(HeaderKey.of(text)::equals))
                         .map(Sender::name)
                         .findFirst());
     }
 
-    /** The edit that adds senders, who are recognised by their names in a column. */
+    /** Long names of organisations begin alike, so their ends are kept. */
+private static String shortened(String name, List<String> taken) {
+if (name.length() <= MAX_NAME_LENGTH) {
+return name;
+}
+String end = "…" + name.substring(name.length() - MAX_NAME_LENGTH).replaceFirst("^\\S* ", "");
+return taken.contains(end) ? end + " " + taken.size() : end;
+}
+
+/** The edit that adds senders, who are recognised by their names in a column. */
     public static Edit senders(Attributes now, String column, List<String> names) {
         ArrayNode senders = Json.mapper().createArrayNode();
         now.of(Attribute.SENDERS).to().forEach(sender -> senders.add(sender.<JsonNode>deepCopy()));
@@ -133,7 +145,7 @@ public final class TitleColumns {
                     .filter(each -> Stream.of("name", "equalTo").map(key -> HeaderKey.of(each.path(key).asText())).anyMatch(HeaderKey.of(name)::equals))
                     .map(ObjectNode.class::cast)
                     .findFirst()
-                    .orElseGet(() -> senders.addObject().put("name", name));
+                    .orElseGet(() -> senders.addObject().put("name", shortened(name, senders.findValuesAsText("name"))));
             sender.put("column", column).put("equalTo", name).remove("startsWith");
         }
         return Edit.of("", Attribute.SENDERS, senders);
