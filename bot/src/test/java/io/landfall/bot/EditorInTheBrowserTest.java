@@ -152,22 +152,23 @@ final class EditorInTheBrowserTest {
     }
 
     @Test
-void switchesAFixedFormOnAndOff() throws Exception {
-ContractEditor editor = editor(HARVEST);
-for (boolean isOn : List.of(true, false)) {
-open("ru", "/datasets/harvest/edit");
-click("#fixed-form summary");
-click("#fixed-form input");
-click("#check");
-Edits.apply(Edit.parse(answer("try").getOrDefault("changes", "")), editor);
-browser.await("#save");
+    void switchesAFixedFormOnAndOff() throws Exception {
+        ContractEditor editor = editor(HARVEST);
+        for (boolean isOn : List.of(true, false)) {
+            open("ru", "/datasets/harvest/edit");
+            click("#fixed-form summary");
+            click("#fixed-form input");
+            click("#check");
+            Edits.apply(Edit.parse(answer("try").getOrDefault("changes", "")), editor);
+            browser.await("#save");
 
-assertThat(editor.contract().overview().summaries().form().isPresent()).isEqualTo(isOn);
-putIntoForce(2, editor);
-}
-}
+            assertThat(editor.contract().overview().summaries().form().isPresent())
+                    .isEqualTo(isOn);
+            putIntoForce(2, editor);
+        }
+    }
 
-private static void fillIn(String minimum) {
+    private static void fillIn(String minimum) {
         click("[data-column=tons] summary");
         choose("[data-column=tons] [data-set=type]", "decimal(18,3)");
         browser.await("[data-column=tons] [data-set=minimum]").sendKeys(minimum);

@@ -233,10 +233,17 @@ class OneTotalTest {
     }
 
     private void forms() throws Exception {
-        start("additions", "", "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Costs, Staff, Share], last: [Staff], unsummed: [Share]}}\n");
+        start(
+                "additions",
+                "",
+                "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Costs, Staff, Share], last: [Staff], unsummed: [Share]}}\n");
         store("North", "2026-01-31T12:00", "", "('Wages', 10, 1), ('Costs', 100, 1), ('Staff', 4, 1), ('Share', 1, 1)");
         store("North", "2026-02-28T12:00", "", "('Wages', 20, 1), ('Costs', 200, 1), ('Staff', 5, 1), ('Share', 2, 1)");
-        store("South", "2026-02-28T12:00", "", "('wages:', 30, 1), ('Costs', 300, 1), ('Staff', 6, 1), ('Share', 3, 1)");
+        store(
+                "South",
+                "2026-02-28T12:00",
+                "",
+                "('wages:', 30, 1), ('Costs', 300, 1), ('Staff', 6, 1), ('Share', 3, 1)");
     }
 
     private void snapshots(String overview) throws Exception {
@@ -251,7 +258,8 @@ class OneTotalTest {
     private void start(String series, String overview, String... more) throws Exception {
         offices = new Offices(
                 folder,
-                CONTRACT.formatted(overview) + String.join("", more)
+                CONTRACT.formatted(overview)
+                        + String.join("", more)
                         + (series.isEmpty() ? "" : "  - {property: landfall.series, value: " + series + "}\n"));
         history = offices.lone.job.history(Offices.DATASET);
         offices.sql(

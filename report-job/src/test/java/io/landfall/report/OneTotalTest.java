@@ -119,17 +119,47 @@ class OneTotalTest {
 
     @Test
     void aFormIsAddedLineByLine() throws IOException {
-        history.apply(TestHistory.CONTRACT.replace("booked, category: item", "booked, sums: [quantity], last: [price]") + "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Costs, Staff, Share], last: [Staff], unsummed: [Share]}}\n");
-        history.accept("1.csv", 1, "North", "2026-01-31T12:00", "'Wages', 10, 10", "'Costs', 100, 100", "'Staff', 4, 4", "'Share', 1, 1");
-        history.accept("2.csv", 1, "North", "2026-02-28T12:00", "'Wages', 20, 31", "'Costs', 200, 301", "'Staff', 5, 5", "'Share', 2, 2");
-        history.accept("3.csv", 1, "South", "2026-02-28T12:00", "'wages:', 30, 40", "'Costs', 300, 400", "'Staff', 6, 6", "'Share', 3, 3");
+        history.apply(
+                TestHistory.CONTRACT.replace("booked, category: item", "booked, sums: [quantity], last: [price]")
+                        + "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Costs, Staff, Share], last: [Staff], unsummed: [Share]}}\n");
+        history.accept(
+                "1.csv",
+                1,
+                "North",
+                "2026-01-31T12:00",
+                "'Wages', 10, 10",
+                "'Costs', 100, 100",
+                "'Staff', 4, 4",
+                "'Share', 1, 1");
+        history.accept(
+                "2.csv",
+                1,
+                "North",
+                "2026-02-28T12:00",
+                "'Wages', 20, 31",
+                "'Costs', 200, 301",
+                "'Staff', 5, 5",
+                "'Share', 2, 2");
+        history.accept(
+                "3.csv",
+                1,
+                "South",
+                "2026-02-28T12:00",
+                "'wages:', 30, 40",
+                "'Costs', 300, 400",
+                "'Staff', 6, 6",
+                "'Share', 3, 3");
 
         assertThat(document("table-totals"))
                 .containsSequence("Wages|60", "Costs|600", "Staff|11", "Share|–")
                 .containsSequence("Wages|71", "Costs|701")
                 .containsSequence("South: Quantity", "Figure|Total", "Wages|30", "Costs|300", "Staff|6", "Share|3");
         assertThat(built(List.of("_sender"), QUANTITY))
-                .containsSequence("All together, Wages|60", "All together, Costs|600", "All together, Staff|11", "All together, Share|–");
+                .containsSequence(
+                        "All together, Wages|60",
+                        "All together, Costs|600",
+                        "All together, Staff|11",
+                        "All together, Share|–");
         assertThat(document("table-summary")).contains("Quantity, Staff|3|11|5.00|4|6");
     }
 

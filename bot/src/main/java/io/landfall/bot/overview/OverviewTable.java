@@ -79,7 +79,10 @@ public record OverviewTable(
 
     /** The periods that have rows, the newest first. */
     public List<LocalDate> filledPeriods() {
-        return periods().stream().filter(period -> totals.cells().keySet().stream().anyMatch(key -> key.period().equals(period))).toList();
+        return periods().stream()
+                .filter(period -> totals.cells().keySet().stream()
+                        .anyMatch(key -> key.period().equals(period)))
+                .toList();
     }
 
     /** One line of a form in a period, for a sender or all; empty if it has no value there. */

@@ -110,11 +110,15 @@ public final class ReceiptWriter {
             lines.add(new Receipt.Line(texts.get("receipt.period"), period));
         }
         UnaryOperator<String> titles = datasets.columnTitles(file.file().dataset());
-        if (!sums.sums().isEmpty() && datasets.contract(file.file().dataset()).flatMap(contract -> TotalRules.of(contract).form()).isPresent()) {
+        if (!sums.sums().isEmpty()
+                && datasets.contract(file.file().dataset())
+                        .flatMap(contract -> TotalRules.of(contract).form())
+                        .isPresent()) {
             String column = sums.sums().get(0).getKey();
             sums.units().getOrDefault(column, UnitTotals.NONE).parts().stream()
                     .limit(MAX_LINES)
-                    .forEach(line -> lines.add(new Receipt.Line(texts.said(line.unit()) + " (" + titles.apply(column) + ")", texts.number(line.total()))));
+                    .forEach(line -> lines.add(new Receipt.Line(
+                            texts.said(line.unit()) + " (" + titles.apply(column) + ")", texts.number(line.total()))));
             return lines;
         }
         sums.sums()

@@ -68,8 +68,9 @@ public final class RowTotals {
                         .with("max", UnitTotals.MAX_UNITS))
                 : Optional.empty();
         this.measure = refusal.isPresent() ? Measure.ROWS : wanted;
-        this.units =
-                Optional.of(rules.units(sums)).filter(found -> found.isMixed() || rules.form().isPresent()).orElse(UnitTotals.NONE);
+        this.units = Optional.of(rules.units(sums))
+                .filter(found -> found.isMixed() || rules.form().isPresent())
+                .orElse(UnitTotals.NONE);
         units.parts()
                 .forEach(part -> part.spellings()
                         .forEach(spelling ->
@@ -103,7 +104,11 @@ public final class RowTotals {
         return table.queries()
                 .rows(
                         GROUPS.formatted(aggregates(), chosen(label, further)),
-                        row -> Map.entry(row.getString("label"), table.rules().neverAdds(unit) ? table.rules().total(measure, unit, "", part(row)) : Total.plain(measure, part(row))),
+                        row -> Map.entry(
+                                row.getString("label"),
+                                table.rules().neverAdds(unit)
+                                        ? table.rules().total(measure, unit, "", part(row))
+                                        : Total.plain(measure, part(row))),
                         spellings,
                         limit);
     }
@@ -111,7 +116,7 @@ public final class RowTotals {
     /** The condition that leaves out the rows of some cells that their total does not count. */
     public String counting(List<Cell> cells) {
         String unit = cells.isEmpty() ? "" : cells.get(0).unit();
- if (!table.rules().takesLast(measure, unit) || table.rules().neverAdds(unit)) {
+        if (!table.rules().takesLast(measure, unit) || table.rules().neverAdds(unit)) {
             return "true";
         }
         Total all = Cell.total(cells);
@@ -130,7 +135,9 @@ public final class RowTotals {
         return "SELECT _file, %s AS t, %s AS unit, %s AS n, %s AS w, coalesce(%s, '') AS label FROM %s WHERE %s AND %s"
                 .formatted(
                         time.orElse("NULL::timestamp"),
-                        table.unit(measure).filter(any -> !units.parts().isEmpty()).orElse("''::text"),
+                        table.unit(measure)
+                                .filter(any -> !units.parts().isEmpty())
+                                .orElse("''::text"),
                         table.number(measure.column()).orElse("1"),
                         measure.weight().flatMap(table::number).orElse("0"),
                         label,

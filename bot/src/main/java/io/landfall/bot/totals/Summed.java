@@ -81,7 +81,10 @@ public final class Summed {
 
     /** The lines of a form that have values, in its order, also those without a total. */
     public List<String> lines() {
-        return found.parts().stream().filter(any -> rules.form().isPresent()).map(part -> part.spellings().get(0)).toList();
+        return found.parts().stream()
+                .filter(any -> rules.form().isPresent())
+                .map(part -> part.spellings().get(0))
+                .toList();
     }
 
     /** The unit that was asked for if the rows have it, or else the largest. */
@@ -122,8 +125,8 @@ public final class Summed {
             hints.add(Message.of("totals.snapshots"));
         }
         if (rules.form().isPresent()) {
- hints.add(Message.of("lines.hint"));
- } else if (units.isMixed()) {
+            hints.add(Message.of("lines.hint"));
+        } else if (units.isMixed()) {
             List<Message> each = new ArrayList<>();
             units.parts().stream()
                     .limit(MAX_LISTED_UNITS)

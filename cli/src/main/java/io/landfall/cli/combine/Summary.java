@@ -98,7 +98,9 @@ final class Summary {
                 .count();
         terminal.say(terminal.strong(Terminal.plain(contract.title())) + ": " + count(table.rows(), "row") + " and "
                 + count(columns, "column") + " from " + count(table.files(), "file"));
-        contract.series().ifPresent(series -> terminal.say(isForm ? "The files are a fixed form, so each line has its own total." : relation(series)));
+        contract.series()
+                .ifPresent(series -> terminal.say(
+                        isForm ? "The files are a fixed form, so each line has its own total." : relation(series)));
         List<String> senders = contract.senders().names();
         if (senders.size() > 1) {
             terminal.say("The totals add up " + count(senders.size(), "sender") + ": "
@@ -128,8 +130,11 @@ final class Summary {
     }
 
     private void printLines(Table table, String month) {
-        List<String> lines = TotalRules.of(table.contract()).form().orElseThrow()
-                .inOrder(table.figures().stream().map(Figure::unit).toList()).stream()
+        List<String> lines = TotalRules.of(table.contract())
+                .form()
+                .orElseThrow()
+                .inOrder(table.figures().stream().map(Figure::unit).toList())
+                .stream()
                 .map(line -> line.get(0))
                 .toList();
         List<List<String>> cells = new ArrayList<>();
@@ -139,7 +144,9 @@ final class Summary {
             for (Figure figure : table.figures()) {
                 BigDecimal total = figure.months().get(month);
                 if (figure.measure().equals(measure) && total != null) {
-                    totals.put(FixedForm.key(figure.unit()), number(total, total.stripTrailingZeros().scale()));
+                    totals.put(
+                            FixedForm.key(figure.unit()),
+                            number(total, total.stripTrailingZeros().scale()));
                 }
             }
             cells.add(column(

@@ -29,7 +29,8 @@ final class OverviewParser {
     }
 
     /** Unless it is declared, rows are dated by the column of the monthly workbooks, or else by that of the report. */
-    OverviewColumns read(Optional<String> month, Optional<ReportBinding> report, boolean isSnapshots, JsonPointer form) {
+    OverviewColumns read(
+            Optional<String> month, Optional<ReportBinding> report, boolean isSnapshots, JsonPointer form) {
         List<Column> times = columns.stream()
                 .filter(column ->
                         column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
@@ -42,7 +43,7 @@ final class OverviewParser {
                 list(place.appendProperty("last"), this::number),
                 byNumber("means", weight -> number(weight).orElse("")),
                 byNumber("per", units -> list(units, this::category)),
- form(form));
+                form(form));
         if (!summaries.last().isEmpty() && time.isEmpty() && !isSnapshots) {
             problems.key(place.appendProperty("last"), "needs a column with dates, which says what is last");
         }

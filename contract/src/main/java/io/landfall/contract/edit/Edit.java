@@ -124,7 +124,9 @@ public record Edit(@JsonSetter(nulls = Nulls.AS_EMPTY) String column, Attribute 
             series.put("dateColumn", name);
         }
         if (value.path("by") instanceof ArrayNode columns) {
-            IntStream.range(0, columns.size()).filter(at -> columns.get(at).asText().equals(from)).forEach(at -> columns.set(at, name));
+            IntStream.range(0, columns.size())
+                    .filter(at -> columns.get(at).asText().equals(from))
+                    .forEach(at -> columns.set(at, name));
         }
         value.findParents("column").stream()
                 .filter(sender -> sender.path("column").asText().equals(from))

@@ -38,7 +38,9 @@ final class SeriesEdits {
         String name = series.map(edit -> edit.to().path(DATE_COLUMN).asText()).orElse(oldDateColumn);
         if (!name.isEmpty()
                 && editor.findColumn(name).isEmpty()
-                && edits.stream().noneMatch(edit -> edit.set() == Attribute.FROM_TITLE && edit.column().equals(name))) {
+                && edits.stream()
+                        .noneMatch(edit -> edit.set() == Attribute.FROM_TITLE
+                                && edit.column().equals(name))) {
             String language = editor.property(editor.root(), DatasetEdits.REPORT)
                     .path("language")
                     .asText("en");

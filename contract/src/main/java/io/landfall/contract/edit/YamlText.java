@@ -33,9 +33,9 @@ final class YamlText {
             Pattern.compile("[\\x7f-\\x9f\\x{2028}\\x{2029}\\x{feff}\\x{fffe}\\x{ffff}]");
 
     /** A new list with more characters gets a line for each item. */
- private static final int MAX_FLOW_LENGTH = 160;
+    private static final int MAX_FLOW_LENGTH = 160;
 
-private final String text;
+    private final String text;
     private final String lineEnd;
     private final JsonNode before;
     private final ObjectNode tree;
@@ -225,17 +225,21 @@ private final String text;
 
     private static boolean isTable(JsonNode value) {
         return value.path(0).isObject() || hasLongList(value);
-}
+    }
 
-private static boolean hasLongList(JsonNode value) {
-return value.isArray() ? flow(value).length() > MAX_FLOW_LENGTH : value.valueStream().anyMatch(YamlText::hasLongList);
-}
+    private static boolean hasLongList(JsonNode value) {
+        return value.isArray()
+                ? flow(value).length() > MAX_FLOW_LENGTH
+                : value.valueStream().anyMatch(YamlText::hasLongList);
+    }
 
     private static String blockMember(Map.Entry<String, JsonNode> member, String newLine) {
         if (member.getValue().isObject() && hasLongList(member.getValue())) {
-return member.getValue().properties().stream().map(inner -> newLine + "  " + blockMember(inner, newLine + "  ")).collect(Collectors.joining("", scalar(member.getKey()) + ":", ""));
-}
-return isTable(member.getValue())
+            return member.getValue().properties().stream()
+                    .map(inner -> newLine + "  " + blockMember(inner, newLine + "  "))
+                    .collect(Collectors.joining("", scalar(member.getKey()) + ":", ""));
+        }
+        return isTable(member.getValue())
                 ? member.getValue()
                         .valueStream()
                         .map(item -> blockItem(item, newLine + "  "))

@@ -3,8 +3,8 @@ package io.landfall.engine.date;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.layout.decision.Decisions;
@@ -56,7 +56,11 @@ public final class TitleDates {
 
     /** For each table its date, if the date of the file stands in a certain cell. */
     static List<LocalDateTime> pinned(DatasetContract contract, Optional<TableLayout> layout) {
-        return contract.series().filter(series -> series.date() == DateSource.TITLE).flatMap(SeriesRules::dateColumn).stream()
+        return contract
+                .series()
+                .filter(series -> series.date() == DateSource.TITLE)
+                .flatMap(SeriesRules::dateColumn)
+                .stream()
                 .flatMap(column -> layout.stream()
                         .flatMap(found -> found.tables().stream())
                         .flatMap(table -> Stream.ofNullable(table.titles().get(column))))

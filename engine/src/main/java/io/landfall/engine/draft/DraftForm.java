@@ -9,18 +9,18 @@ import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.total.UnitTotals;
+import io.landfall.engine.draft.TitleEdits.Role;
 import io.landfall.engine.layout.form.FormLines;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.title.Title;
 import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.layout.title.TitleRoles;
-import io.landfall.engine.value.Vocabulary.Meaning;
-import io.landfall.contract.internal.series.SeriesRules.DateSource;
-import io.landfall.engine.draft.TitleEdits.Role;
 import io.landfall.engine.layout.title.TitleRoles.Guess;
 import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -47,23 +47,38 @@ final class DraftForm {
     private final List<FileSample.Table> tables;
     private final List<Title> titles;
 
-    private DraftForm(String yaml, DatasetContract plain, List<SeenFile> files, DraftColumns columns, List<FileSample.Table> tables) {
+    private DraftForm(
+            String yaml,
+            DatasetContract plain,
+            List<SeenFile> files,
+            DraftColumns columns,
+            List<FileSample.Table> tables) {
         this.editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
         this.plain = plain;
         this.files = files;
         this.columns = columns;
         this.tables = tables;
-        this.titles = tables.stream().map(table -> table.found().form().orElseThrow().title()).toList();
+        this.titles = tables.stream()
+                .map(table -> table.found().form().orElseThrow().title())
+                .toList();
     }
 
     /** The document; empty unless most tables are a form. */
-    static Optional<String> of(String yaml, DatasetContract plain, List<SeenFile> files, DraftColumns columns) throws IOException {
-        if (2 * files.stream().filter(file -> file.sample().found().form().isPresent()).count() <= files.size()) {
+    static Optional<String> of(String yaml, DatasetContract plain, List<SeenFile> files, DraftColumns columns)
+            throws IOException {
+        if (2
+                        * files.stream()
+                                .filter(file -> file.sample().found().form().isPresent())
+                                .count()
+                <= files.size()) {
             return Optional.empty();
         }
         List<FileSample.Table> tables = new ArrayList<>();
         for (SeenFile file : files) {
-            tables.addAll(tables.isEmpty() ? file.sample().withMoreRows() : file.sample().tables());
+            tables.addAll(
+                    tables.isEmpty()
+                            ? file.sample().withMoreRows()
+                            : file.sample().tables());
             tables.removeIf(table -> table.found().form().isEmpty());
         }
         return new DraftForm(yaml, plain, files, columns, tables).document();
@@ -71,13 +86,16 @@ final class DraftForm {
 
     private Optional<String> document() {
         List<String> by = tables.get(0).found().form().orElseThrow().naming().stream()
-                .flatMap(field -> plain.columns().stream().map(Column::name).filter(name -> fields(tables.get(0), List.of(name)).contains(field)))
+                .flatMap(field -> plain.columns().stream()
+                        .map(Column::name)
+                        .filter(name -> fields(tables.get(0), List.of(name)).contains(field)))
                 .toList();
         List<String> lines = lines(by);
         if (lines.isEmpty() || lines.size() > UnitTotals.MAX_UNITS) {
             return Optional.empty();
         }
-        List<Edit> edits = new ArrayList<>(List.of(FormLines.declaring(by, lines), Edit.of("", Attribute.CATEGORY, "")));
+        List<Edit> edits =
+                new ArrayList<>(List.of(FormLines.declaring(by, lines), Edit.of("", Attribute.CATEGORY, "")));
         for (String name : by) {
             edits.add(Edit.of(name, Attribute.TYPE, "string"));
             edits.add(Edit.of(name, Attribute.REQUIRED, false));
@@ -90,7 +108,10 @@ final class DraftForm {
     }
 
     private List<Integer> fields(FileSample.Table table, List<String> names) {
-        return names.stream().flatMap(name -> columns.in(table, name).stream()).map(column -> column.field).toList();
+        return names.stream()
+                .flatMap(name -> columns.in(table, name).stream())
+                .map(column -> column.field)
+                .toList();
     }
 
     /** Those that most tables have, so that the others ask. */
@@ -104,10 +125,14 @@ final class DraftForm {
                         .map(row -> FormLines.name(row, naming))
                         .distinct()
                         .toList();
-                alike.computeIfAbsent(FixedForm.key(lines.toString()), any -> new ArrayList<>()).add(lines);
+                alike.computeIfAbsent(FixedForm.key(lines.toString()), any -> new ArrayList<>())
+                        .add(lines);
             }
         }
-        return alike.values().stream().max(Comparator.comparingInt(List::size)).map(most -> most.get(0)).orElse(List.of());
+        return alike.values().stream()
+                .max(Comparator.comparingInt(List::size))
+                .map(most -> most.get(0))
+                .orElse(List.of());
     }
 
     private void addSenders() {
@@ -115,12 +140,21 @@ final class DraftForm {
         Optional<Guess> differing = Stream.concat(named.stream(), common(TitleRoles::unlabelled, false).stream())
                 .filter(guess -> values(guess, false).size() > 1)
                 .findFirst();
-        List<Edit> byPath = differing.isPresent() || files.size() == 1 ? List.of() : DraftSenders.of(plain, files).edits();
+        List<Edit> byPath = differing.isPresent() || files.size() == 1
+                ? List.of()
+                : DraftSenders.of(plain, files).edits();
         Edits.apply(byPath, editor);
-        differing.or(() -> named.stream().filter(any -> byPath.isEmpty()).findFirst()).ifPresent(guess -> {
-            add(guess, Role.SENDER);
-            Edits.apply(List.of(Edit.of("", Attribute.CATEGORY, TitleColumns.ofSender(editor.contract()).orElseThrow())), editor);
-        });
+        differing
+                .or(() -> named.stream().filter(any -> byPath.isEmpty()).findFirst())
+                .ifPresent(guess -> {
+                    add(guess, Role.SENDER);
+                    Edits.apply(
+                            List.of(Edit.of(
+                                    "",
+                                    Attribute.CATEGORY,
+                                    TitleColumns.ofSender(editor.contract()).orElseThrow())),
+                            editor);
+                });
     }
 
     private void addPeriod() {
@@ -130,12 +164,15 @@ final class DraftForm {
             return;
         }
         Stream.of(DateSource.SHEET, DateSource.FILE, DateSource.FOLDER)
-                .filter(source -> files.stream().allMatch(file -> file.sample().date(source).isPresent()))
+                .filter(source -> files.stream()
+                        .allMatch(file -> file.sample().date(source).isPresent()))
                 .findFirst()
                 .ifPresent(source -> {
                     String name = CleanNames.beside(editor.contract().columns()).column("period", 0);
-                    Map<String, String> series = new TreeMap<>(Map.of("kind", "additions", "date", source.name().toLowerCase(Locale.ROOT), "dateColumn", name));
-                    Edits.apply(List.of(Edit.of("", Attribute.SERIES, series), Edit.of("", Attribute.MONTH, name)), editor);
+                    Map<String, String> series = new TreeMap<>(Map.of(
+                            "kind", "additions", "date", source.name().toLowerCase(Locale.ROOT), "dateColumn", name));
+                    Edits.apply(
+                            List.of(Edit.of("", Attribute.SERIES, series), Edit.of("", Attribute.MONTH, name)), editor);
                 });
     }
 
@@ -145,32 +182,52 @@ final class DraftForm {
                 .limit(3)
                 .flatMap(title -> guesses.apply(title).stream())
                 .distinct()
-                .filter(guess -> 2 * titles.stream().filter(title -> title.find(guess.place(), isDate).size() == 1).count() >= titles.size())
+                .filter(guess -> 2
+                                * titles.stream()
+                                        .filter(title -> title.find(guess.place(), isDate)
+                                                        .size()
+                                                == 1)
+                                        .count()
+                        >= titles.size())
                 .toList();
     }
 
     private List<String> values(Guess guess, boolean isDate) {
         Map<String, String> values = new TreeMap<>();
-        titles.forEach(title -> title.find(guess.place(), isDate).forEach(value -> values.putIfAbsent(HeaderKey.of(value), value)));
+        titles.forEach(title ->
+                title.find(guess.place(), isDate).forEach(value -> values.putIfAbsent(HeaderKey.of(value), value)));
         return values.values().stream().sorted().limit(MAX_SENDERS).toList();
     }
 
     private void add(Guess guess, Role role) {
-        Edits.apply(TitleEdits.of(new Attributes(editor.document()), guess.place(), guess.label(), values(guess, role == Role.DATE), role), editor);
+        Edits.apply(
+                TitleEdits.of(
+                        new Attributes(editor.document()),
+                        guess.place(),
+                        guess.label(),
+                        values(guess, role == Role.DATE),
+                        role),
+                editor);
     }
 
     /** Every figure is added across senders, except ratios. Running totals are not added over time. */
     private void addTotals() {
         DatasetContract contract = editor.contract();
         List<Column> figures = OverviewColumns.numbers(contract.columns()).stream()
-                .filter(column -> !column.source().contains("%") && !Vocabulary.occursIn(Meaning.RATIO, column.source()))
-                .filter(column -> !SummedHeaders.isCode(column.source()) || Vocabulary.starts(Meaning.PERIOD, column.source()))
+                .filter(column ->
+                        !column.source().contains("%") && !Vocabulary.occursIn(Meaning.RATIO, column.source()))
+                .filter(column ->
+                        !SummedHeaders.isCode(column.source()) || Vocabulary.starts(Meaning.PERIOD, column.source()))
                 .toList();
         Predicate<Column> runs = column -> Vocabulary.occursIn(Meaning.RUNNING, column.source());
         boolean areAllRunning = figures.stream().noneMatch(runs)
-                && titles.stream().flatMap(title -> title.cells().stream()).anyMatch(cell -> Vocabulary.occursIn(Meaning.RUNNING, cell.text()));
+                && titles.stream()
+                        .flatMap(title -> title.cells().stream())
+                        .anyMatch(cell -> Vocabulary.occursIn(Meaning.RUNNING, cell.text()));
         Map<Boolean, List<String>> running = figures.stream()
-                .collect(Collectors.groupingBy(column -> areAllRunning || runs.test(column), Collectors.mapping(Column::name, Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        column -> areAllRunning || runs.test(column),
+                        Collectors.mapping(Column::name, Collectors.toList())));
         Map<String, Object> overview = new LinkedHashMap<>();
         List<String> sums = running.getOrDefault(false, List.of());
         overview.put("sums", sums);

@@ -84,13 +84,14 @@ final class DraftHeaders {
         }
         for (FileSample file : files) {
             for (FileSample.Table table : file.tables()) {
- Optional<String> period = PeriodAbove.of(table.found().names(), table.found().ownNames());
+                Optional<String> period =
+                        PeriodAbove.of(table.found().names(), table.found().ownNames());
                 for (ColumnProfile column : table.columns()) {
                     String own =
                             column.field < 0 ? "" : table.found().ownNames().get(column.field);
                     if (period.isPresent() && column.header.equals(period.get() + " " + own)) {
- column.header = own;
- } else if (!own.isEmpty()
+                        column.header = own;
+                    } else if (!own.isEmpty()
                             && !own.equals(column.header)
                             && plain.contains(HeaderKey.of(own))
                             && !plain.contains(HeaderKey.of(column.header))) {

@@ -59,7 +59,8 @@ record FoundTable(
         List<String> units,
         List<Integer> positions,
         String sheet,
-        Map<String, String> titles, Optional<FormHead> form) {
+        Map<String, String> titles,
+        Optional<FormHead> form) {
     private static final int MAX_SKIPPED = 1_000;
     private static final Excerpt NO_END = new Excerpt(List.of(), List.of(), true, 0);
 
@@ -193,7 +194,9 @@ record FoundTable(
                 frame.ownNames(),
                 IntStream.range(0, frame.names().size()).mapToObj(frame::unit).toList(),
                 positions,
-                sheet, titles, FormHead.of(frame));
+                sheet,
+                titles,
+                FormHead.of(frame));
     }
 
     private static Opened records(Container container, int entry, RecordSource source, SampleSize size)
@@ -214,8 +217,11 @@ record FoundTable(
                 names,
                 names,
                 Collections.nCopies(names.size(), ""),
-                List.of(), "", Map.of(), Optional.empty());
- Grid rows = new RecordGrid(() -> Formats.open(cells, container, source.format(), place));
+                List.of(),
+                "",
+                Map.of(),
+                Optional.empty());
+        Grid rows = new RecordGrid(() -> Formats.open(cells, container, source.format(), place));
         Excerpt read = size.isAll() || names.isEmpty() ? NO_END : Excerpt.of(rows, size.bytes(), false);
         return new Opened(table, size.isAll() ? rows : read.grid(), read, 0, source.quoted());
     }

@@ -77,7 +77,9 @@ final class TableDraft {
                 .filter(report -> report.form().startsWith("recording"))
                 .isPresent();
         Optional<String> form = DraftForm.of(yaml, plain, seen, columns);
- String whole = form.isPresent() ? form.get() : files.size() == 1 || isRecording ? yaml : withRelations(yaml, plain, seen, questions);
+        String whole = form.isPresent()
+                ? form.get()
+                : files.size() == 1 || isRecording ? yaml : withRelations(yaml, plain, seen, questions);
         return new ContractDraft(whole, ContractDraft.read(whole), List.of(), List.of(), columns.heads(seen));
     }
 

@@ -1,7 +1,6 @@
 package io.landfall.engine.draft;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
@@ -15,7 +14,6 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.date.TitleDates;
 import io.landfall.engine.layout.decision.Decisions;
-import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.title.Title;
 import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.format.record.Row;
@@ -49,13 +47,16 @@ public final class TitleEdits {
         Title.Cell cell = title.cells().stream()
                 .filter(each -> each.line() == line && each.field() <= field)
                 .reduce((first, last) -> last)
-                .orElseThrow(() -> new InvalidEditException(Message.of("title.no-cell").with("line", line)));
+                .orElseThrow(() ->
+                        new InvalidEditException(Message.of("title.no-cell").with("line", line)));
         String shown = Decisions.shown(cell.text());
         TitleCell place = title.place(cell, role == Role.DATE)
-                .filter(found -> role != Role.SENDER || !TitleDates.areIn(title.find(found, false).get(0)))
-                .orElseThrow(() -> new InvalidEditException(role == Role.DATE
-                        ? Message.of("title.not-a-date").with("text", shown)
-                        : Message.of("title.no-label").with("text", shown)));
+                .filter(found -> role != Role.SENDER
+                        || !TitleDates.areIn(title.find(found, false).get(0)))
+                .orElseThrow(() -> new InvalidEditException(
+                        role == Role.DATE
+                                ? Message.of("title.not-a-date").with("text", shown)
+                                : Message.of("title.no-label").with("text", shown)));
         return of(new Attributes(document), place, title.label(cell), title.find(place, role == Role.DATE), role);
     }
 
@@ -64,8 +65,12 @@ public final class TitleEdits {
         DatasetContract contract = now.contract();
         List<Edit> edits = new ArrayList<>();
         Optional<String> known = known(contract, place, role);
-        String header = freeHeader(contract, label.orElseGet(() -> defaultHeader(role).in(now.of(Attribute.REPORT_LANGUAGE).text().equals("ru") ? "ru" : "en")));
-        String name = known.orElseGet(() -> CleanNames.beside(contract.columns()).column(header, contract.columns().size() + 1));
+        String header = freeHeader(
+                contract,
+                label.orElseGet(() -> defaultHeader(role)
+                        .in(now.of(Attribute.REPORT_LANGUAGE).text().equals("ru") ? "ru" : "en")));
+        String name = known.orElseGet(() -> CleanNames.beside(contract.columns())
+                .column(header, contract.columns().size() + 1));
         if (known.isEmpty()) {
             edits.add(Edit.of(name, Attribute.HEADER, header));
             edits.add(Edit.of(name, Attribute.TYPE, role == Role.DATE ? "date" : "string"));
@@ -80,7 +85,8 @@ public final class TitleEdits {
                     : Json.mapper().createObjectNode().put("kind", declared.asText());
             edits.add(Edit.of("", Attribute.SERIES, series.put("date", "title").put("dateColumn", name)));
         }
-        if (role == Role.DATE && (contract.series().isEmpty() || contract.overview().time().isEmpty())) {
+        if (role == Role.DATE
+                && (contract.series().isEmpty() || contract.overview().time().isEmpty())) {
             edits.add(Edit.of("", Attribute.MONTH, name));
         }
         return edits;
@@ -88,12 +94,11 @@ public final class TitleEdits {
 
     /** The column that has this role or this cell already. */
     private static Optional<String> known(DatasetContract contract, TitleCell place, Role role) {
-        Optional<String> inRole =
-                switch (role) {
-                    case DATE -> contract.series().flatMap(SeriesRules::dateColumn);
-                    case SENDER -> TitleColumns.ofSender(contract);
-                    case COLUMN -> Optional.empty();
-                };
+        Optional<String> inRole = switch (role) {
+            case DATE -> contract.series().flatMap(SeriesRules::dateColumn);
+            case SENDER -> TitleColumns.ofSender(contract);
+            case COLUMN -> Optional.empty();
+        };
         return inRole.or(() -> contract.columns().stream()
                 .filter(column -> TitleDates.areTakenBy(column) == (role == Role.DATE))
                 .map(Column::name)
@@ -112,7 +117,8 @@ public final class TitleEdits {
     private static String freeHeader(DatasetContract contract, String wanted) {
         return Stream.iterate(1, number -> number + 1)
                 .map(number -> number == 1 ? wanted : wanted + " " + number)
-                .filter(header -> contract.columns().stream().map(Column::source).noneMatch(header::equalsIgnoreCase))
+                .filter(header ->
+                        contract.columns().stream().map(Column::source).noneMatch(header::equalsIgnoreCase))
                 .findFirst()
                 .orElseThrow();
     }

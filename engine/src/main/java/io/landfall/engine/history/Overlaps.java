@@ -122,7 +122,9 @@ final class Overlaps {
                     ? Succession.isClearlyFewer(rows.within(later, before).size(), had)
                     : bothCount;
         }
-        return asks ? Optional.of(rules.isForm() && span.equals(before) ? Answer.REPLACE : Answer.UPDATE) : Optional.empty();
+        return asks
+                ? Optional.of(rules.isForm() && span.equals(before) ? Answer.REPLACE : Answer.UPDATE)
+                : Optional.empty();
     }
 
     /** One mistyped date widens a span over days that the file is not about. */

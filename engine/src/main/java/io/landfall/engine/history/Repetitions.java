@@ -54,7 +54,7 @@ final class Repetitions {
                         || isUpdated(version, other)
                         || (!rules.hasSeries() && isNews.test(other)))
                 .filter(other -> !id.equals(version.id())
- && !rules.areTwoForms(version, other)
+                        && !rules.areTwoForms(version, other)
                         && (!rules.is(SeriesRules.Kind.SNAPSHOTS)
                                 || rules.day(version).equals(rules.day(other))));
         List<Shared> byKey =

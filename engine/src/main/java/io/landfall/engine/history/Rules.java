@@ -81,7 +81,10 @@ public final class Rules {
 
     /** A sender has one form for a period: a later one replaces those whose periods it covers. */
     private Kind kind(SeriesRules series) {
-        return series.kind() == Kind.ADDITIONS && isForm() && time.isPresent() && !contract.senders().all().isEmpty()
+        return series.kind() == Kind.ADDITIONS
+                        && isForm()
+                        && time.isPresent()
+                        && !contract.senders().all().isEmpty()
                 ? Kind.CUMULATIVE
                 : series.kind();
     }
@@ -92,7 +95,12 @@ public final class Rules {
 
     /** Forms of two senders or periods have the same lines, and may have the same figures. */
     boolean areTwoForms(Version one, Version other) {
-        return isForm() && (areOfTwoSenders(one, other) || one.facts().span().flatMap(span -> other.facts().span().filter(theirs -> !theirs.overlaps(span))).isPresent());
+        return isForm()
+                && (areOfTwoSenders(one, other)
+                        || one.facts()
+                                .span()
+                                .flatMap(span -> other.facts().span().filter(theirs -> !theirs.overlaps(span)))
+                                .isPresent());
     }
 
     boolean hasSeries() {

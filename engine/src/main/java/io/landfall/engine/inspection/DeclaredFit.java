@@ -70,14 +70,14 @@ final class DeclaredFit {
             Inspection declared,
             Surroundings around)
             throws IOException {
-        Optional<Table> table =
-                declared.entries().size() > 1 || !contract.reading().open().isEmpty()
+        Optional<Table> table = declared.entries().size() > 1
+                        || !contract.reading().open().isEmpty()
                         || !contract.reading().fromTitle().isEmpty()
- || contract.overview().summaries().form().isPresent()
-                        ? Optional.empty()
-                        : contract.format() == FileFormat.CSV
-                                ? text(contract, content, declared)
-                                : records(contract, content, declared);
+                        || contract.overview().summaries().form().isPresent()
+                ? Optional.empty()
+                : contract.format() == FileFormat.CSV
+                        ? text(contract, content, declared)
+                        : records(contract, content, declared);
         if (table.isEmpty()) {
             return Optional.empty();
         }

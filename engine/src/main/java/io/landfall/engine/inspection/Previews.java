@@ -144,8 +144,10 @@ final class Previews {
     /** The contract for such a file: without keys, and without values from the file's name. */
     static DatasetContract ofContentAlone(DatasetContract contract) {
         List<Column> columns = contract.columns().stream()
-                .map(column ->
-                        column.fromName().isEmpty() || contract.reading().fromTitle().containsKey(column.name()) ? column : Column.of(column.name(), column.source(), column.type()))
+                .map(column -> column.fromName().isEmpty()
+                                || contract.reading().fromTitle().containsKey(column.name())
+                        ? column
+                        : Column.of(column.name(), column.source(), column.type()))
                 .toList();
         return new DatasetContract(
                 contract.dataset(),

@@ -42,12 +42,12 @@ public final class Vocabulary {
         OF,
         BALANCE,
         SIDE,
-DEBIT,
-CREDIT,
-PAST,
-PAGE,
-CARRIED,
-CONTINUED,
+        DEBIT,
+        CREDIT,
+        PAST,
+        PAGE,
+        CARRIED,
+        CONTINUED,
         FOOTNOTE,
         MISSING,
         YES,
@@ -70,7 +70,17 @@ CONTINUED,
         PLAN,
         ACTUAL,
         INCOME,
-        EXPENSE, INDICATOR, LINE_CODE, RUNNING, STANDING, RATIO, OFFICE, COMPANY, CONTACT, COVERED, ISSUED,
+        EXPENSE,
+        INDICATOR,
+        LINE_CODE,
+        RUNNING,
+        STANDING,
+        RATIO,
+        OFFICE,
+        COMPANY,
+        CONTACT,
+        COVERED,
+        ISSUED,
         TIME
     }
 
@@ -142,7 +152,8 @@ CONTINUED,
     /** Whether a header has one of the words. */
     public static boolean occursIn(Meaning meaning, String header) {
         String words = " " + wordsOf(header) + " ";
-        return of(meaning).stream().filter(word -> !word.isEmpty())
+        return of(meaning).stream()
+                .filter(word -> !word.isEmpty())
                 .anyMatch(word ->
                         words.contains(" " + (word.endsWith("*") ? word.substring(0, word.length() - 1) : word + " ")));
     }

@@ -37,16 +37,22 @@ class FixedFormTest {
         DatasetContract contract = draft(TITLE + TABLE).contract();
         TotalRules rules = TotalRules.of(contract);
 
-        assertThat(Reading.of(contract, TITLE + TABLE).rows()).hasSize(7).contains("Total|30|EUR|1143|5106|East|2025-05-31");
+        assertThat(Reading.of(contract, TITLE + TABLE).rows())
+                .hasSize(7)
+                .contains("Total|30|EUR|1143|5106|East|2025-05-31");
         assertThat(rules.measure("this_month").per()).containsExactly("indicator", "line_code", "unit");
-        assertThat(rules.measures()).extracting(Measure::summary).containsExactly(Measure.Summary.SUM, Measure.Summary.LAST);
-        assertThat(rules.form().orElseThrow().last()).containsExactly("Opening balance, 05, EUR", "Headcount, 40, people");
+        assertThat(rules.measures())
+                .extracting(Measure::summary)
+                .containsExactly(Measure.Summary.SUM, Measure.Summary.LAST);
+        assertThat(rules.form().orElseThrow().last())
+                .containsExactly("Opening balance, 05, EUR", "Headcount, 40, people");
         assertThat(rules.form().orElseThrow().unsummed()).containsExactly("Late trips, 50, %");
     }
 
     @Test
     void readsAWorkbookWithFormulasAndSignatures() throws IOException {
-        WrittenBook book = new WrittenBook().sheet("1")
+        WrittenBook book = new WrittenBook()
+                .sheet("1")
                 .row("Утверждена приказом от 12.01.2021")
                 .row("Отчёт филиала Волга за май 2025 г.")
                 .row()
@@ -60,7 +66,8 @@ class FixedFormTest {
                 .row()
                 .row("Руководитель", "", "Орлов");
 
-        assertThat(Reading.of(Reading.draft(Reading.file("a.xlsx", book.xlsx())).contract(), book).rows())
+        assertThat(Reading.of(Reading.draft(Reading.file("a.xlsx", book.xlsx())).contract(), book)
+                        .rows())
                 .startsWith("Всего|100|1143|5106|Волга|2025-05-31")
                 .endsWith("топливо|120|412|1999|Волга|2025-05-31", "Итого по займам|200|||Волга|2025-05-31");
     }
@@ -81,30 +88,35 @@ class FixedFormTest {
             (Fuel.*\\n)   | $1$1         | more than once
             """)
     void asksAboutOtherLines(String line, String other, String words) throws IOException {
-        assertThat(Reading.question(draft(TITLE + TABLE).contract(), TITLE + TABLE.replaceFirst(line, other)).text().english())
+        assertThat(Reading.question(draft(TITLE + TABLE).contract(), TITLE + TABLE.replaceFirst(line, other))
+                        .text()
+                        .english())
                 .contains(words);
     }
 
     @Test
-void shortensTheLongNameOfASender() throws IOException {
-String name = "Municipal Institution for the Upkeep of Roads and Bridges of the Eastern Hills";
-DatasetContract contract = draft(TITLE.replace("East", name) + TABLE).contract();
+    void shortensTheLongNameOfASender() throws IOException {
+        String name = "Municipal Institution for the Upkeep of Roads and Bridges of the Eastern Hills";
+        DatasetContract contract = draft(TITLE.replace("East", name) + TABLE).contract();
 
-assertThat(contract.senders().ofRows(List.of("depot"), List.of(List.of(Optional.of(name)))))
-.contains("…the Upkeep of Roads and Bridges of the Eastern Hills");
-}
+        assertThat(contract.senders().ofRows(List.of("depot"), List.of(List.of(Optional.of(name)))))
+                .contains("…the Upkeep of Roads and Bridges of the Eastern Hills");
+    }
 
-@Test
+    @Test
     void anotherSpellingIsTheSameLine() throws IOException {
-        assertThat(Reading.of(draft(TITLE + TABLE).contract(), TITLE + TABLE.replace("Fuel;20", "- fuel:;020")).rows()).hasSize(7);
+        assertThat(Reading.of(draft(TITLE + TABLE).contract(), TITLE + TABLE.replace("Fuel;20", "- fuel:;020"))
+                        .rows())
+                .hasSize(7);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "Item;Code;Unit;Quantity;Year to date\nfig;1;kg;4;9\noil;2;l;7;30\ntea;3;pcs;1;8\n",
-        "Indicator;Day;Value\npH;2025-05-01;7\niron;2025-05-02;3\nlead;2025-05-03;1\n",
-        "Indicator;Well;Value\npH;a;7\niron;a;3\npH;b;6\niron;b;1\n"
-    })
+    @ValueSource(
+            strings = {
+                "Item;Code;Unit;Quantity;Year to date\nfig;1;kg;4;9\noil;2;l;7;30\ntea;3;pcs;1;8\n",
+                "Indicator;Day;Value\npH;2025-05-01;7\niron;2025-05-02;3\nlead;2025-05-03;1\n",
+                "Indicator;Well;Value\npH;a;7\niron;a;3\npH;b;6\niron;b;1\n"
+            })
     void anOrdinaryTableIsNoForm(String table) throws IOException {
         assertThat(TotalRules.of(draft(TITLE + table).contract()).form()).isEmpty();
     }

@@ -16,19 +16,21 @@ class PartLinesTest {
             "series: additions");
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "  of which green,12,240\n  black,11,110",
-        "  of which green,9,611\n  black,9,307",
-        "  of which:,,\n  imported,9,810\n  organic,9,540",
-        "  of which tax,,153",
-        "including delivery,9,918"
-    })
+    @ValueSource(
+            strings = {
+                "  of which green,12,240\n  black,11,110",
+                "  of which green,9,611\n  black,9,307",
+                "  of which:,,\n  imported,9,810\n  organic,9,540",
+                "  of which tax,,153",
+                "including delivery,9,918"
+            })
     void recommendsTheItemWithoutItsParts(String parts) throws IOException {
         String text = "name,price,amount\nsalt,3,51\ntea,9,918\n" + parts + "\nfig,4,44\n";
         WrittenBook book = new WrittenBook().sheet("a");
-        text.lines().forEach(line -> book.row(Stream.of(line.split(",", -1))
-                .<Object>map(cell -> cell.matches("\\d+") ? Integer.valueOf(cell) : cell)
-                .toArray()));
+        text.lines()
+                .forEach(line -> book.row(Stream.of(line.split(",", -1))
+                        .<Object>map(cell -> cell.matches("\\d+") ? Integer.valueOf(cell) : cell)
+                        .toArray()));
 
         for (byte[] file : List.of(Reading.utf8(text), book.xlsx())) {
             assertThat(Reading.answered(GOODS, file, 0).rows()).containsExactly("salt|3|51", "tea|9|918", "fig|4|44");

@@ -7,8 +7,8 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edits;
-import io.landfall.engine.draft.TitleEdits.Role;
 import io.landfall.engine.draft.TitleEdits;
+import io.landfall.engine.draft.TitleEdits.Role;
 import io.landfall.engine.inspection.SenderInRows;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.BytesOriginal;
@@ -31,9 +31,12 @@ class TitleCellsTest {
     }
 
     private static DatasetContract marked(String title, int line, int field, Role role) throws IOException {
-        byte[] document = Reading.utf8(Reading.draft(Reading.file("a.csv", Reading.utf8(TABLE))).yaml());
+        byte[] document = Reading.utf8(
+                Reading.draft(Reading.file("a.csv", Reading.utf8(TABLE))).yaml());
         List<Row> rows = new ArrayList<>();
-        title.replace('/', '\n').lines().forEach(each -> rows.add(new Row(rows.size() + 1L, List.of(each.split(";", -1)))));
+        title.replace('/', '\n')
+                .lines()
+                .forEach(each -> rows.add(new Row(rows.size() + 1L, List.of(each.split(";", -1)))));
         ContractEditor editor = new ContractEditor(document);
         for (int time = 0; time < 2; time++) {
             Edits.apply(TitleEdits.of(editor.document(), rows, line, field, role), editor);
@@ -51,7 +54,8 @@ class TitleCellsTest {
             Stock/May 2025                 | 2 | 0 | DATE   | Q3 2025                          | 2025-09-30
             С 01.05.2025 по 31.05.2025     | 1 | 0 | DATE   | С 01.06.2025 по 30.06.2025       | 2025-06-30
             """)
-    void findsTheCellInAnotherFile(String title, int line, int field, Role role, String next, String value) throws IOException {
+    void findsTheCellInAnotherFile(String title, int line, int field, Role role, String next, String value)
+            throws IOException {
         assertThat(Reading.of(marked(title, line, field, role), text(next)).rows())
                 .containsExactly("fig|4|dry|" + value, "plum|7|fresh|" + value);
     }
@@ -80,20 +84,37 @@ class TitleCellsTest {
 
     @Test
     void aMonthAboveColumnsIsNoPartOfTheirNames() throws IOException {
-        Function<String, WrittenBook> book = month -> new WrittenBook().sheet("a")
-                .row("Item", month).row("", "Pieces", "Weight").merge("A1:A2").merge("B1:C1")
-                .row("fig", 4, 9).row("plum", 7, 2).row("tea", 1, 3);
-        DatasetContract contract = Reading.draft(Reading.file("a.xlsx", book.apply("May 2025").xlsx())).contract();
+        Function<String, WrittenBook> book = month -> new WrittenBook()
+                .sheet("a")
+                .row("Item", month)
+                .row("", "Pieces", "Weight")
+                .merge("A1:A2")
+                .merge("B1:C1")
+                .row("fig", 4, 9)
+                .row("plum", 7, 2)
+                .row("tea", 1, 3);
+        DatasetContract contract = Reading.draft(
+                        Reading.file("a.xlsx", book.apply("May 2025").xlsx()))
+                .contract();
 
         assertThat(contract.columns()).extracting(Column::source).containsExactly("Item", "Pieces", "Weight");
-        assertThat(Reading.of(contract, book.apply("June 2025")).notes()).contains("the header names the period 'June 2025'");
+        assertThat(Reading.of(contract, book.apply("June 2025")).notes())
+                .contains("the header names the period 'June 2025'");
     }
 
     @Test
     void eachSheetHasItsOwnTitle() throws IOException {
         WrittenBook book = new WrittenBook();
-        book.sheet("a").row("Month:", "May 2025").row().row("item", "pieces", "kind").row("fig", 4, "dry");
-        book.sheet("b").row("Month:", LocalDate.of(2025, 6, 2)).row().row("item", "pieces", "kind").row("fig", 5, "dry");
+        book.sheet("a")
+                .row("Month:", "May 2025")
+                .row()
+                .row("item", "pieces", "kind")
+                .row("fig", 4, "dry");
+        book.sheet("b")
+                .row("Month:", LocalDate.of(2025, 6, 2))
+                .row()
+                .row("item", "pieces", "kind")
+                .row("fig", 5, "dry");
 
         assertThat(Reading.of(marked("Month: May 2025", 1, 0, Role.DATE), book).rows())
                 .containsExactly("fig|4|dry|2025-05-31", "fig|5|dry|2025-06-02");

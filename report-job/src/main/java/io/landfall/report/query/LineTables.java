@@ -38,7 +38,8 @@ final class LineTables {
         LineTables lines = new LineTables(source, rows, sums);
         Map<Measure, List<Cell>> numbers = new LinkedHashMap<>();
         source.rules().measures().stream()
-                .filter(measure -> source.rules().form().isPresent() && rows.stored(measure.column()).isPresent())
+                .filter(measure -> source.rules().form().isPresent()
+                        && rows.stored(measure.column()).isPresent())
                 .forEach(measure -> numbers.put(measure, lines.cells(measure)));
         numbers.forEach((measure, cells) -> lines.add(measure, "", cells));
         numbers.entrySet().stream().limit(1).forEach(first -> lines.addSenders(first.getKey(), first.getValue()));
@@ -51,7 +52,8 @@ final class LineTables {
                     String sender = rows.sender(row.getString(0));
                     return new Cell(
                             sender.isEmpty() ? Message.of("totals.empty").in(source.language()) : sender,
-                            rows.isBefore(new SummedRows.Cell(row.getString(0), sender, Optional.ofNullable(row.getLocalDate(1)), Sums.NONE)),
+                            rows.isBefore(new SummedRows.Cell(
+                                    row.getString(0), sender, Optional.ofNullable(row.getLocalDate(1)), Sums.NONE)),
                             row.getString(2),
                             source.rules().total(measure, row.getString(2), sender, Figure.read(row, 3)));
                 })
@@ -59,7 +61,8 @@ final class LineTables {
     }
 
     private void addSenders(Measure measure, List<Cell> cells) {
-        Map<String, List<Cell>> senders = cells.stream().collect(Collectors.groupingBy(Cell::sender, TreeMap::new, Collectors.toList()));
+        Map<String, List<Cell>> senders =
+                cells.stream().collect(Collectors.groupingBy(Cell::sender, TreeMap::new, Collectors.toList()));
         if (senders.size() > 1) {
             senders.forEach((sender, own) -> add(measure, sender, own));
         }
@@ -67,7 +70,10 @@ final class LineTables {
 
     private void add(Measure measure, String sender, List<Cell> cells) {
         parts++;
-        String figure = measure.title(new Labels(source).of(rows.stored(measure.column()).orElseThrow()).whole()).in(source.language());
+        String figure = measure.title(new Labels(source)
+                        .of(rows.stored(measure.column()).orElseThrow())
+                        .whole())
+                .in(source.language());
         int digits = sums.digits(measure, cells.stream().flatMap(cell -> cell.total().value().stream()));
         Map<String, List<Cell>> bySpelling = cells.stream().collect(Collectors.groupingBy(Cell::line));
         for (List<String> line : source.rules().form().orElseThrow().inOrder(bySpelling.keySet())) {
@@ -77,8 +83,18 @@ final class LineTables {
             Optional<BigDecimal> now = Optional.ofNullable(totals.get(false)).flatMap(Total::value);
             Optional<BigDecimal> before = Optional.ofNullable(totals.get(true)).flatMap(Total::value);
             table.add(RowFactory.create(
-                    parts, figure, sender.isEmpty() ? null : sender, digits, line.get(0), now.orElse(null), before.orElse(null),
-                    now.isPresent() && before.isPresent() ? SumTables.percent(now.get().subtract(before.get()), before.get().abs()) : null));
+                    parts,
+                    figure,
+                    sender.isEmpty() ? null : sender,
+                    digits,
+                    line.get(0),
+                    now.orElse(null),
+                    before.orElse(null),
+                    now.isPresent() && before.isPresent()
+                            ? SumTables.percent(
+                                    now.get().subtract(before.get()),
+                                    before.get().abs())
+                            : null));
         }
     }
 }

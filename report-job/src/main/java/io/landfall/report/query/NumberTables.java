@@ -128,7 +128,9 @@ final class NumberTables {
         TotalRules rules = source.rules();
         if (rules.form().isPresent() && figures.containsKey(column)) {
             replaced = when(isLine(column, number, rules::neverAdds), lit(PlanTotals.NEVER_LAST))
-                    .when(isLine(column, number, line -> rules.takesLast(rules.measure(column), line)), replacedOn(number))
+                    .when(
+                            isLine(column, number, line -> rules.takesLast(rules.measure(column), line)),
+                            replacedOn(number))
                     .otherwise(replaced);
         }
         return number.withField("replaced_on", replaced);
@@ -137,10 +139,11 @@ final class NumberTables {
     /** Whether a number is in one of some lines of a form. */
     private Column isLine(String column, Column number, Predicate<String> wanted) {
         List<Figure> lines = figures.getOrDefault(column, List.of());
-        return number.getField("unit_no").isin(IntStream.range(0, lines.size())
-                .filter(i -> wanted.test(unit(lines.get(i))))
-                .mapToObj(i -> lines.size() > 1 ? i + 1 : 0)
-                .toArray());
+        return number.getField("unit_no")
+                .isin(IntStream.range(0, lines.size())
+                        .filter(i -> wanted.test(unit(lines.get(i))))
+                        .mapToObj(i -> lines.size() > 1 ? i + 1 : 0)
+                        .toArray());
     }
 
     /** The day of the sender's next value in the same unit. */

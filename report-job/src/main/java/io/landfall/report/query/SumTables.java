@@ -73,7 +73,7 @@ final class SumTables {
 
     /** Floating-point numbers get as many decimals as their values need, but never one: they may be money. */
     int digits(Measure measure, Stream<BigDecimal> values) {
- if (measure.summary() == Measure.Summary.MEAN) {
+        if (measure.summary() == Measure.Summary.MEAN) {
             return source.rules().digitsOfMean(measure);
         }
         if (rows.type(measure.column()) instanceof DecimalType decimal) {

@@ -108,7 +108,9 @@ final class SummedRows {
 
     private Stream<Column> declared() {
         // LineTables adds up a form: a figure for each of its lines would be too many for one query.
- return rules.measures().stream().filter(any -> rules.form().isEmpty()).flatMap(measure -> stored(measure.column()).stream());
+        return rules.measures().stream()
+                .filter(any -> rules.form().isEmpty())
+                .flatMap(measure -> stored(measure.column()).stream());
     }
 
     /** The columns that have too many units for a total of each. */
@@ -243,9 +245,18 @@ final class SummedRows {
     /** For one number of a form: file, day, line and the {@link Figure#aggregates}. */
     List<Row> lines(Measure measure) {
         Figures terms = new Figures(rules, rows);
-        Figure figure = new Figure(measure, Optional.empty(), lit(true), terms.exact(measure.column()),
-                measure.weight().flatMap(this::stored).map(Column::name).map(terms::exact).orElse(lit(BigDecimal.ZERO)));
-        List<org.apache.spark.sql.Column> aggregates = figure.aggregates(lit(true), max(micros)).toList();
+        Figure figure = new Figure(
+                measure,
+                Optional.empty(),
+                lit(true),
+                terms.exact(measure.column()),
+                measure.weight()
+                        .flatMap(this::stored)
+                        .map(Column::name)
+                        .map(terms::exact)
+                        .orElse(lit(BigDecimal.ZERO)));
+        List<org.apache.spark.sql.Column> aggregates =
+                figure.aggregates(lit(true), max(micros)).toList();
         return since(firstRead())
                 .filter(figure.number().isNotNull())
                 .groupBy(col(CuratedRows.FILE_ID), day, terms.unit(measure))

@@ -59,7 +59,8 @@ public record FixedForm(List<String> by, List<String> lines, List<String> last, 
         lines.forEach(line -> groups.putIfAbsent(key(line), new ArrayList<>(List.of(line))));
         spellings.stream()
                 .sorted()
-                .forEach(line -> groups.computeIfAbsent(key(line), any -> new ArrayList<>(List.of(line.replaceAll("^(, )+|, (?=, |$)", ""))))
+                .forEach(line -> groups.computeIfAbsent(
+                                key(line), any -> new ArrayList<>(List.of(line.replaceAll("^(, )+|, (?=, |$)", ""))))
                         .add(line));
         return groups.values().stream()
                 .filter(group -> group.size() > 1)

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param per for each number that declares them, the columns across which it is never added
  * @param form the lines across which no number is added
  */
-public record Summaries(List<String> last, Map<String, String> means, Map<String, List<String>> per, Optional<FixedForm> form) {
+public record Summaries(
+        List<String> last, Map<String, String> means, Map<String, List<String>> per, Optional<FixedForm> form) {
 
     public static final Summaries NONE = new Summaries(List.of(), Map.of(), Map.of(), Optional.empty());
 

@@ -161,7 +161,9 @@ public final class TotalRules {
 
     /** The same for one unit. */
     public boolean takesLast(Measure measure, String unit) {
-        return takesLast(measure) || (time().isPresent() && form().filter(form -> form.takesLast(unit)).isPresent());
+        return takesLast(measure)
+                || (time().isPresent()
+                        && form().filter(form -> form.takesLast(unit)).isPresent());
     }
 
     /** Whether the contract names the columns of a number's unit. A guessed one with too many values is ignored. */
@@ -172,7 +174,8 @@ public final class TotalRules {
     /** How any column of numbers is summarised. */
     public Measure measure(String column) {
         Summaries declared = contract.overview().summaries();
-        List<String> per = form().map(FixedForm::by).or(() -> Optional.ofNullable(declared.per().get(column)))
+        List<String> per = form().map(FixedForm::by)
+                .or(() -> Optional.ofNullable(declared.per().get(column)))
                 .orElseGet(() -> UnitColumns.of(contract, column).map(Column::name).stream()
                         .toList());
         return new Measure(

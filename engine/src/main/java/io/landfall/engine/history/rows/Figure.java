@@ -44,7 +44,10 @@ public record Figure(Measure measure, String unit, Optional<BigDecimal> total, M
                                 rules,
                                 measure,
                                 unit.unit().english(),
-                                unit.spellings().stream().filter(bySpelling::containsKey).map(bySpelling::get).toList())));
+                                unit.spellings().stream()
+                                        .filter(bySpelling::containsKey)
+                                        .map(bySpelling::get)
+                                        .toList())));
             } else if (bySpelling.size() <= UnitTotals.MAX_UNITS || !rules.declaresUnits(measure)) {
                 figures.add(of(rules, measure, "", bySpelling.values()));
             }

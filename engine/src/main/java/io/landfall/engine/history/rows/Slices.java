@@ -98,19 +98,24 @@ final class Slices {
 
     private Stream<Effect.Difference> differences(String column, Map<String, BigDecimal> byUnit) {
         TotalRules rules = TotalRules.of(shape.rules().contract());
-        List<UnitTotals.Part> parts = rules.units(List.copyOf(byUnit.entrySet())).parts();
+        List<UnitTotals.Part> parts =
+                rules.units(List.copyOf(byUnit.entrySet())).parts();
         if (parts.isEmpty() && rules.form().isEmpty()) {
             // With so many values, the column holds something other than units.
             parts = List.of(new UnitTotals.Part(
                     List.of(""), byUnit.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add)));
         }
-        return parts.stream().filter(part -> part.total().signum() != 0 && !rules.neverAdds(part.spellings().get(0))).map(part -> {
-            BigDecimal amount = part.total().stripTrailingZeros();
-            return new Effect.Difference(
-                    column,
-                    shape.rules().contract().titleOf(column),
-                    part.spellings().get(0),
-                    amount.setScale(Math.max(amount.scale(), shape.type(column).scale()), RoundingMode.UNNECESSARY));
-        });
+        return parts.stream()
+                .filter(part -> part.total().signum() != 0
+                        && !rules.neverAdds(part.spellings().get(0)))
+                .map(part -> {
+                    BigDecimal amount = part.total().stripTrailingZeros();
+                    return new Effect.Difference(
+                            column,
+                            shape.rules().contract().titleOf(column),
+                            part.spellings().get(0),
+                            amount.setScale(
+                                    Math.max(amount.scale(), shape.type(column).scale()), RoundingMode.UNNECESSARY));
+                });
     }
 }

@@ -7,11 +7,11 @@ import io.landfall.contract.total.UnitTotals;
 import io.landfall.engine.layout.header.CrossTable;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.title.Title;
 import io.landfall.engine.layout.title.TitleRoles;
-import io.landfall.engine.value.Vocabulary.Meaning;
-import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
 import java.util.List;
 import java.util.Optional;
@@ -38,9 +38,11 @@ public record FormHead(Title title, List<Integer> naming) {
         }
         RowShape shape = frame.shape();
         Optional<Integer> label = Stream.concat(fields(frame, Meaning.INDICATOR).stream(), shape.identifying().stream())
-                .filter(field -> shape.kinds().get(field) == CellKind.TEXT && !SummedHeaders.isCode(frame.names().get(field)))
+                .filter(field -> shape.kinds().get(field) == CellKind.TEXT
+                        && !SummedHeaders.isCode(frame.names().get(field)))
                 .findFirst();
-        List<Row> lines = frame.below().stream().filter(row -> shape.fit(row).isData()).toList();
+        List<Row> lines =
+                frame.below().stream().filter(row -> shape.fit(row).isData()).toList();
         if (label.isEmpty()
                 || lines.size() < MIN_LINES
                 || lines.size() > UnitTotals.MAX_UNITS
@@ -49,11 +51,16 @@ public record FormHead(Title title, List<Integer> naming) {
             return Optional.empty();
         }
         List<Integer> units = IntStream.range(0, shape.width())
-                .filter(field -> shape.kinds().get(field) == CellKind.TEXT && UnitColumns.namesUnits(frame.names().get(field)))
+                .filter(field -> shape.kinds().get(field) == CellKind.TEXT
+                        && UnitColumns.namesUnits(frame.names().get(field)))
                 .boxed()
                 .toList();
-        List<Integer> naming = Stream.of(List.of(label.get()), codes(frame, lines, label.get()), units).flatMap(List::stream).distinct().toList();
-        boolean hasFigures = IntStream.range(0, shape.width()).anyMatch(field -> shape.kinds().get(field) == CellKind.NUMBER && !naming.contains(field));
+        List<Integer> naming = Stream.of(List.of(label.get()), codes(frame, lines, label.get()), units)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        boolean hasFigures = IntStream.range(0, shape.width())
+                .anyMatch(field -> shape.kinds().get(field) == CellKind.NUMBER && !naming.contains(field));
         return Optional.of(new FormHead(new Title(frame.titles()), naming))
                 .filter(head -> hasFigures && 4 * different(lines, naming) >= 3L * lines.size())
                 .filter(head -> head.isEvident(frame, different(lines, units) > 1));
@@ -78,21 +85,28 @@ public record FormHead(Title title, List<Integer> naming) {
         }
         boolean isRunning = !fields(frame, Meaning.RUNNING).isEmpty();
         if (hasCodes || (hasIndicators && (hasUnits || isRunning))) {
-            return TitleRoles.period(title).isPresent() || !TitleRoles.senders(title).isEmpty();
+            return TitleRoles.period(title).isPresent()
+                    || !TitleRoles.senders(title).isEmpty();
         }
-        boolean hasParts = isRunning && frame.below().stream().anyMatch(row -> Vocabulary.starts(Meaning.PART, row.text(naming.get(0))));
-        return (hasIndicators || hasParts || (hasUnits && isRunning && hasMoneyAsUnit(frame))) && !TitleRoles.senders(title).isEmpty();
+        boolean hasParts = isRunning
+                && frame.below().stream().anyMatch(row -> Vocabulary.starts(Meaning.PART, row.text(naming.get(0))));
+        return (hasIndicators || hasParts || (hasUnits && isRunning && hasMoneyAsUnit(frame)))
+                && !TitleRoles.senders(title).isEmpty();
     }
 
     /** No goods are measured in money. */
     private boolean hasMoneyAsUnit(Frame frame) {
         return frame.below().stream()
-                .flatMap(row -> Stream.of(row.text(naming.get(naming.size() - 1)).split("[ .]", -1)))
+                .flatMap(
+                        row -> Stream.of(row.text(naming.get(naming.size() - 1)).split("[ .]", -1)))
                 .anyMatch(word -> !Vocabulary.currency(word).isEmpty());
     }
 
     private static long different(List<Row> lines, List<Integer> fields) {
-        return lines.stream().map(row -> FixedForm.key(FormLines.name(row, fields))).distinct().count();
+        return lines.stream()
+                .map(row -> FixedForm.key(FormLines.name(row, fields)))
+                .distinct()
+                .count();
     }
 
     private static List<Integer> fields(Frame frame, Meaning meaning) {

@@ -9,18 +9,18 @@ import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.Totals;
 import io.landfall.engine.layout.row.UnitRows;
-import io.landfall.engine.value.Vocabulary.Meaning;
-import io.landfall.contract.reading.Question.Choice;
-import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -49,11 +49,14 @@ public final class FormLines {
 
     /** Whether a row is more than a caption such as "of which:". */
     public static boolean isLine(Row row, List<Integer> naming) {
-        return !FixedForm.key(name(row, naming)).isEmpty() && (naming.size() == 1 || row.filled() > 1) && !(row.filled() == 1 && row.texts().get(0).endsWith(":"));
+        return !FixedForm.key(name(row, naming)).isEmpty()
+                && (naming.size() == 1 || row.filled() > 1)
+                && !(row.filled() == 1 && row.texts().get(0).endsWith(":"));
     }
 
     /** The lines of a body that are rows even if they are totals; none unless the contract is that of a form. */
-    public static Set<Long> kept(Grid body, RowShape shape, int[] columnOfField, DatasetContract contract) throws IOException {
+    public static Set<Long> kept(Grid body, RowShape shape, int[] columnOfField, DatasetContract contract)
+            throws IOException {
         return kept(body, shape, naming(columnOfField, contract));
     }
 
@@ -64,28 +67,41 @@ public final class FormLines {
     }
 
     private static Set<Long> kept(Grid body, RowShape shape, List<Integer> naming) throws IOException {
-        return naming.isEmpty() ? Set.of() : first(body)
-                .filter(row -> row.filled() > 1 && isLine(row, naming) && !UnitRows.isNumbering(row))
-                .filter(row -> shape.fit(row).good() > 0 || naming.stream().anyMatch(field -> CellKind.of(row, field) == CellKind.NUMBER))
-                .filter(row -> !Vocabulary.starts(Meaning.FOOTNOTE, row.texts().get(0)))
-                .map(Row::line)
-                .collect(Collectors.toSet());
+        return naming.isEmpty()
+                ? Set.of()
+                : first(body)
+                        .filter(row -> row.filled() > 1 && isLine(row, naming) && !UnitRows.isNumbering(row))
+                        .filter(row -> shape.fit(row).good() > 0
+                                || naming.stream().anyMatch(field -> CellKind.of(row, field) == CellKind.NUMBER))
+                        .filter(row ->
+                                !Vocabulary.starts(Meaning.FOOTNOTE, row.texts().get(0)))
+                        .map(Row::line)
+                        .collect(Collectors.toSet());
     }
 
     private static List<Integer> naming(int[] columnOfField, DatasetContract contract) {
         return contract.overview().summaries().form().stream()
                 .flatMap(form -> form.by().stream())
                 .map(contract::indexOf)
-                .flatMap(column -> IntStream.range(0, columnOfField.length).filter(field -> columnOfField[field] == column).boxed())
+                .flatMap(column -> IntStream.range(0, columnOfField.length)
+                        .filter(field -> columnOfField[field] == column)
+                        .boxed())
                 .toList();
     }
 
     /** The edit that declares a form. The words of a line say whether it is a level or a ratio. */
     public static Edit declaring(List<String> by, List<String> lines) {
         Predicate<String> isLevel = line -> Vocabulary.occursIn(Meaning.STANDING, line);
-        Predicate<String> isRatio = line -> line.matches(".*[,(] ?%.*|.*, [\\p{L}.]{1,5}/[\\p{L}\\d. ]{1,6}") || (Vocabulary.occursIn(Meaning.RATIO, line) && !isLevel.test(line));
-        return Edit.of("", Attribute.FIXED_FORM, new FixedForm(
-                by, lines, lines.stream().filter(isLevel.and(isRatio.negate())).toList(), lines.stream().filter(isRatio).toList()));
+        Predicate<String> isRatio = line -> line.matches(".*[,(] ?%.*|.*, [\\p{L}.]{1,5}/[\\p{L}\\d. ]{1,6}")
+                || (Vocabulary.occursIn(Meaning.RATIO, line) && !isLevel.test(line));
+        return Edit.of(
+                "",
+                Attribute.FIXED_FORM,
+                new FixedForm(
+                        by,
+                        lines,
+                        lines.stream().filter(isLevel.and(isRatio.negate())).toList(),
+                        lines.stream().filter(isRatio).toList()));
     }
 
     /**
@@ -96,24 +112,36 @@ public final class FormLines {
     public static void check(Grid body, Grid data, int[] columnOfField, Terms terms) throws IOException {
         DatasetContract contract = terms.contract();
         Optional<FixedForm> form = TotalRules.of(contract).form();
-        if (form.isEmpty() || !form.get().by().stream().map(contract::indexOf).map(contract.columns()::get).allMatch(contract.reading()::hasField)) {
+        if (form.isEmpty()
+                || !form.get().by().stream()
+                        .map(contract::indexOf)
+                        .map(contract.columns()::get)
+                        .allMatch(contract.reading()::hasField)) {
             return;
         }
         List<Integer> naming = naming(columnOfField, contract);
         List<Row> rows = first(data).filter(row -> isLine(row, naming)).toList();
         if (rows.size() > UnitTotals.MAX_UNITS) {
-            throw new UnreadableFileException("too-many-rows", Message.of("lines.too-many").with("max", UnitTotals.MAX_UNITS));
+            throw new UnreadableFileException(
+                    "too-many-rows", Message.of("lines.too-many").with("max", UnitTotals.MAX_UNITS));
         }
         List<String> lines = rows.stream().map(row -> name(row, naming)).toList();
         if (!form.get().lines().isEmpty()) {
             compare(
                     form.get().lines(),
-                    rows.stream().filter(row -> row.filled() > 1).map(row -> name(row, naming)).toList(),
+                    rows.stream()
+                            .filter(row -> row.filled() > 1)
+                            .map(row -> name(row, naming))
+                            .toList(),
                     first(body).map(row -> name(row, naming)).toList(),
                     terms);
         } else if (Growth.isAllowedBy(contract) && !lines.isEmpty()) {
-            terms.decisions().need(new Growth(
-                    Growth.Kind.FORM_LINES, "", String.join("\n", lines), Message.of("lines.learnt").with("lines", Decisions.listed(lines))));
+            terms.decisions()
+                    .need(new Growth(
+                            Growth.Kind.FORM_LINES,
+                            "",
+                            String.join("\n", lines),
+                            Message.of("lines.learnt").with("lines", Decisions.listed(lines))));
         }
     }
 
@@ -121,11 +149,15 @@ public final class FormLines {
         return grid.first(5 * UnitTotals.MAX_UNITS, Integer.MAX_VALUE).stream();
     }
 
-    private static void compare(List<String> declared, List<String> filled, List<String> all, Terms terms) throws UnreadableFileException {
+    private static void compare(List<String> declared, List<String> filled, List<String> all, Terms terms)
+            throws UnreadableFileException {
         List<String> added = without(filled, declared);
         List<String> missing = without(declared, all);
         List<String> keys = filled.stream().map(FixedForm::key).toList();
-        List<String> twice = filled.stream().filter(line -> Collections.frequency(keys, FixedForm.key(line)) > 1).distinct().toList();
+        List<String> twice = filled.stream()
+                .filter(line -> Collections.frequency(keys, FixedForm.key(line)) > 1)
+                .distinct()
+                .toList();
         List<Message> differences = new ArrayList<>();
         if (!added.isEmpty()) {
             differences.add(Message.of("lines.new").with("lines", Decisions.listed(added)));
@@ -141,16 +173,21 @@ public final class FormLines {
         }
         Choice store = new Choice(Totals.KEEP, Message.of("look.as-it-is"));
         boolean isOtherForm = 2 * added.size() > filled.size() && 2 * missing.size() > declared.size();
-        Doubts.of(terms).confirms(new Question(
-                Question.Kind.SECOND_TABLE,
-                "lines",
-                Decisions.scope(Stream.of(added, missing, twice).map(lines -> FixedForm.key(lines.toString())).toList()),
-                Message.of("lines.differ").with("differences", Message.all(differences)),
-                isOtherForm ? List.of(Decisions.refusal(), store) : List.of(store, Decisions.refusal())));
+        Doubts.of(terms)
+                .confirms(new Question(
+                        Question.Kind.SECOND_TABLE,
+                        "lines",
+                        Decisions.scope(Stream.of(added, missing, twice)
+                                .map(lines -> FixedForm.key(lines.toString()))
+                                .toList()),
+                        Message.of("lines.differ").with("differences", Message.all(differences)),
+                        isOtherForm ? List.of(Decisions.refusal(), store) : List.of(store, Decisions.refusal())));
     }
 
     private static List<String> without(List<String> lines, List<String> others) {
         Set<String> keys = others.stream().map(FixedForm::key).collect(Collectors.toSet());
-        return lines.stream().filter(line -> !keys.contains(FixedForm.key(line))).toList();
+        return lines.stream()
+                .filter(line -> !keys.contains(FixedForm.key(line)))
+                .toList();
     }
 }

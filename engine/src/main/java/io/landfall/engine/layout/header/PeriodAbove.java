@@ -18,7 +18,8 @@ public final class PeriodAbove {
         List<String> periods = IntStream.range(0, Math.min(names.size(), own.size()))
                 .filter(field -> !own.get(field).isEmpty() && names.get(field).endsWith(" " + own.get(field)))
                 .filter(field -> own.get(field).matches("\\p{L}.*") && !Periods.isPeriod(own.get(field)))
-                .mapToObj(field -> names.get(field).substring(0, names.get(field).length() - own.get(field).length() - 1))
+                .mapToObj(field -> names.get(field)
+                        .substring(0, names.get(field).length() - own.get(field).length() - 1))
                 .filter(group -> Periods.isPeriod(group) && !group.matches("\\d\\d?|[IV]+"))
                 .distinct()
                 .toList();
@@ -37,13 +38,16 @@ public final class PeriodAbove {
     /** The rows of the title; without any, the period is the title. */
     public static List<Row> titles(Frame frame) {
         return frame.titles().isEmpty()
-                ? of(frame).map(period -> new Row(frame.firstLine(), List.of(period))).stream().toList()
+                ? of(frame).map(period -> new Row(frame.firstLine(), List.of(period))).stream()
+                        .toList()
                 : frame.titles();
     }
 
     /** Notes the period, unless the names of the columns have it. */
     public static void note(Frame frame, Decisions decisions) {
-        of(frame).filter(period -> frame.names().stream().noneMatch(name -> name.startsWith(period)))
-                .ifPresent(period -> decisions.note(Message.of("title.above-columns").with("period", Decisions.shown(period))));
+        of(frame)
+                .filter(period -> frame.names().stream().noneMatch(name -> name.startsWith(period)))
+                .ifPresent(period ->
+                        decisions.note(Message.of("title.above-columns").with("period", Decisions.shown(period))));
     }
 }

@@ -31,7 +31,9 @@ public interface ParsedRows {
         }
         int[] fields = Figures.fields(kinds);
         int label = kinds.indexOf(CellKind.TEXT);
-        if (label >= 0 && fields.length > 0 && IntStream.range(0, count).anyMatch(row -> PartLines.introduces(text(row, label)))) {
+        if (label >= 0
+                && fields.length > 0
+                && IntStream.range(0, count).anyMatch(row -> PartLines.introduces(text(row, label)))) {
             return true;
         }
         int time = kinds.indexOf(CellKind.TIME);

@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.secondlook;
 
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.engine.layout.secondlook.Figures.Line;
 import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +57,10 @@ final class PartLines {
         while (at < lines.size()) {
             Line item = lines.get(at - 1);
             int end = at;
-            if (introduces(lines.get(at).label()) && item.hasNumbers() && !item.isGroup() && item.number() + 1 == lines.get(at).number()) {
+            if (introduces(lines.get(at).label())
+                    && item.hasNumbers()
+                    && !item.isGroup()
+                    && item.number() + 1 == lines.get(at).number()) {
                 while (end < lines.size() && isBelow(lines.get(end), item)) {
                     end++;
                 }
@@ -80,16 +83,27 @@ final class PartLines {
     }
 
     private boolean areParts(Line item, List<Line> below) {
-        int top = below.stream().filter(Line::hasNumbers).mapToInt(this::depth).min().orElse(-1);
-        List<Line> parts = below.stream().filter(line -> line.hasNumbers() && depth(line) == top).toList();
+        int top = below.stream()
+                .filter(Line::hasNumbers)
+                .mapToInt(this::depth)
+                .min()
+                .orElse(-1);
+        List<Line> parts = below.stream()
+                .filter(line -> line.hasNumbers() && depth(line) == top)
+                .toList();
         if (parts.isEmpty() || (top == depth(item) && item.marks().bold())) {
             return false;
         }
         boolean isComplete = IntStream.range(0, item.values().length).anyMatch(column -> {
-            double sum = parts.stream().mapToDouble(part -> part.values()[column]).filter(Double::isFinite).sum();
+            double sum = parts.stream()
+                    .mapToDouble(part -> part.values()[column])
+                    .filter(Double::isFinite)
+                    .sum();
             return Math.abs(sum - item.values()[column]) < TOLERANCE * Math.abs(sum);
         });
-        return !isComplete || parts.size() == 1 || parts.stream().allMatch(part -> part.filled() < item.filled())
+        return !isComplete
+                || parts.size() == 1
+                || parts.stream().allMatch(part -> part.filled() < item.filled())
                 || (below.get(0).hasNumbers() && !item.marks().bold());
     }
 }

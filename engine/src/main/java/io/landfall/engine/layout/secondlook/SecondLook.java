@@ -1,10 +1,10 @@
 package io.landfall.engine.layout.secondlook;
 
-import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.BodyRows;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
@@ -39,10 +39,10 @@ public final class SecondLook {
     private final RowShape shape;
     private final Doubts doubts;
     private final MarkedRows marked;
-private final Figures figures;
+    private final Figures figures;
     private final LastBlock block;
-private final SparseLines sparse;
- private final PartLines parts = new PartLines();
+    private final SparseLines sparse;
+    private final PartLines parts = new PartLines();
     private final List<Line> lines = new ArrayList<>();
     private final Map<Long, LeftOut.Kind> leftOut = new HashMap<>();
     private List<String> levels = List.of();
@@ -50,22 +50,23 @@ private final SparseLines sparse;
     private boolean isCut;
 
     private SecondLook(Frame frame, RowShape shape, Doubts doubts, MarkedRows marked) {
-this.marked = marked;
+        this.marked = marked;
         this.frame = frame;
         this.shape = shape;
         this.doubts = doubts;
         this.figures = new Figures(frame, shape);
         this.block = new LastBlock(shape, figures);
-this.sparse = new SparseLines(shape, figures);
+        this.sparse = new SparseLines(shape, figures);
     }
 
     /** Sorts the records below a header into rows and lines that are left out. The lines of a fixed form stay, and raise no doubt. */
-    public static BodyRows.Sorted sort(Grid whole, Frame frame, RowShape shape, Doubts doubts, boolean sampled, Set<Long> formLines)
+    public static BodyRows.Sorted sort(
+            Grid whole, Frame frame, RowShape shape, Doubts doubts, boolean sampled, Set<Long> formLines)
             throws IOException {
         MarkedRows marked = MarkedRows.of(whole, frame, doubts.decisions());
-PrintedLines printed = PrintedLines.settle(marked.others(whole), frame, shape, doubts);
-Grid body = printed.without(whole);
-SecondLook look = new SecondLook(frame, shape, doubts, marked);
+        PrintedLines printed = PrintedLines.settle(marked.others(whole), frame, shape, doubts);
+        Grid body = printed.without(whole);
+        SecondLook look = new SecondLook(frame, shape, doubts, marked);
         Decisions provisional = doubts.decisions().provisional();
         BodyRows.Sorted sorted = BodyRows.sort(
                 body,
@@ -73,32 +74,42 @@ SecondLook look = new SecondLook(frame, shape, doubts, marked);
                 shape,
                 provisional,
                 sampled,
-                new BodyRows.Review(marked.leftOut(), line -> marked.isData(line) || formLines.contains(line), look::add, look::addGroup, doubts.asks()));
+                new BodyRows.Review(
+                        marked.leftOut(),
+                        line -> marked.isData(line) || formLines.contains(line),
+                        look::add,
+                        look::addGroup,
+                        doubts.asks()));
         if (formLines.isEmpty()) {
-look.judge();
-}
+            look.judge();
+        }
         if (!look.leftOut.isEmpty() || !provisional.isUntouched()) {
-look.leftOut.putAll(marked.leftOut());
+            look.leftOut.putAll(marked.leftOut());
             sorted = BodyRows.sort(
                     body,
                     frame,
                     shape,
                     doubts.decisions(),
                     sampled,
-                    new BodyRows.Review(look.leftOut, line -> marked.isData(line) || formLines.contains(line), row -> {}, row -> {}, doubts.asks()));
+                    new BodyRows.Review(
+                            look.leftOut,
+                            line -> marked.isData(line) || formLines.contains(line),
+                            row -> {},
+                            row -> {},
+                            doubts.asks()));
         }
         printed.addTo(sorted.account());
-sorted.account().groups(look.levels);
+        sorted.account().groups(look.levels);
         marked.finish(whole, shape, sorted.account(), doubts.decisions());
-return sorted;
+        return sorted;
     }
 
     private void add(Row row) {
-if (marked.isData(row.line())) {
-return;
-}
+        if (marked.isData(row.line())) {
+            return;
+        }
         block.add(row);
-sparse.add(row);
+        sparse.add(row);
         collect(row, false);
     }
 
@@ -115,13 +126,14 @@ sparse.add(row);
         isCut = lines.size() == limit;
         if (!isCut) {
             lines.add(figures.of(row, isGroup));
- parts.add(row);
+            parts.add(row);
         }
     }
 
     private boolean isDoubtful() {
         return !lines.get(0).marks().equals(lines.get(1).marks())
-                || Hierarchy.of(lines).isPresent() || !parts.among(lines).isEmpty()
+                || Hierarchy.of(lines).isPresent()
+                || !parts.among(lines).isEmpty()
                 || !SumRows.among(lines).isEmpty();
     }
 
@@ -139,44 +151,53 @@ sparse.add(row);
             judgeSums();
         } else if (limit == MAX_ROWS) {
             refuse("long", Message.of("look.too-long").with("max", MAX_ROWS));
-}
-judgeSparseLines();
-}
+        }
+        judgeSparseLines();
+    }
 
-private void judgeSparseLines() throws UnreadableFileException {
-List<Line> headings = remaining(sparse.headings(!levels.isEmpty()));
-if (!headings.isEmpty() && doubts.leavesOut("headings", frame, Message.of("look.headings").with("lines", Doubts.named(headings)))) {
-leaveOut(headings, LeftOut.Kind.GROUP_HEADING);
-}
-List<Line> closing = remaining(sparse.closing());
-if (!closing.isEmpty() && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(closing)))) {
-leaveOut(closing, LeftOut.Kind.FOOTER);
-}
-}
+    private void judgeSparseLines() throws UnreadableFileException {
+        List<Line> headings = remaining(sparse.headings(!levels.isEmpty()));
+        if (!headings.isEmpty()
+                && doubts.leavesOut(
+                        "headings", frame, Message.of("look.headings").with("lines", Doubts.named(headings)))) {
+            leaveOut(headings, LeftOut.Kind.GROUP_HEADING);
+        }
+        List<Line> closing = remaining(sparse.closing());
+        if (!closing.isEmpty()
+                && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(closing)))) {
+            leaveOut(closing, LeftOut.Kind.FOOTER);
+        }
+    }
 
-private List<Line> remaining(List<Line> found) {
-return found.stream().filter(line -> !leftOut.containsKey(line.number())).toList();
-}
+    private List<Line> remaining(List<Line> found) {
+        return found.stream()
+                .filter(line -> !leftOut.containsKey(line.number()))
+                .toList();
+    }
 
     private void judgeLastLines() throws UnreadableFileException {
-List<Line> last = block.find();
-List<Line> likely = block.likely(last, lines, isCut);
-List<Line> others = last.subList(0, last.size() - likely.size());
-if (!likely.isEmpty() && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(likely)))) {
-leaveOut(likely, LeftOut.Kind.FOOTER);
-}
-if (!others.isEmpty() && doubts.leavesOutRows("names", frame, Message.of("look.names").with("lines", Doubts.named(others)))) {
-leaveOut(others, LeftOut.Kind.FOOTER);
-}
-}
+        List<Line> last = block.find();
+        List<Line> likely = block.likely(last, lines, isCut);
+        List<Line> others = last.subList(0, last.size() - likely.size());
+        if (!likely.isEmpty()
+                && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(likely)))) {
+            leaveOut(likely, LeftOut.Kind.FOOTER);
+        }
+        if (!others.isEmpty()
+                && doubts.leavesOutRows("names", frame, Message.of("look.names").with("lines", Doubts.named(others)))) {
+            leaveOut(others, LeftOut.Kind.FOOTER);
+        }
+    }
 
-private void judgeGroups() throws UnreadableFileException {
+    private void judgeGroups() throws UnreadableFileException {
         lines.sort(Comparator.comparingLong(Line::number));
         List<Line> included = parts.among(lines);
-        if (!included.isEmpty() && doubts.leavesOut("parts", frame, Message.of("look.parts").with("lines", Doubts.named(included)))) {
+        if (!included.isEmpty()
+                && doubts.leavesOut("parts", frame, Message.of("look.parts").with("lines", Doubts.named(included)))) {
             leaveOut(included, LeftOut.Kind.FOOTER);
         }
-        GroupLines found = marked.hasGroups() ? new GroupLines(List.of(), List.of()) : GroupLines.settle(lines, frame, doubts);
+        GroupLines found =
+                marked.hasGroups() ? new GroupLines(List.of(), List.of()) : GroupLines.settle(lines, frame, doubts);
         levels = Group.notation(found.groups());
         List<Line> heads = found.groups().stream().map(Group::head).toList();
         if (!found.parts().isEmpty() || !heads.stream().allMatch(Line::isGroup)) {

@@ -34,11 +34,15 @@ public final class Title {
         for (Row row : rows) {
             int first = cells.size();
             for (int field = 0; field < row.size() && cells.size() < MAX_CELLS; field++) {
-                Cell cell = new Cell(row.line(), field, HeaderKey.tidy(row.text(field)).replaceFirst("^[#/ ]+", ""));
+                Cell cell = new Cell(
+                        row.line(), field, HeaderKey.tidy(row.text(field)).replaceFirst("^[#/ ]+", ""));
                 if (cell.text().isEmpty()) {
                     continue;
                 }
-                if (cells.size() > first && !row.isOfSheet() && row.cells().get(field).startsWith(" ") && cell.label().isEmpty()) {
+                if (cells.size() > first
+                        && !row.isOfSheet()
+                        && row.cells().get(field).startsWith(" ")
+                        && cell.label().isEmpty()) {
                     Cell left = cells.remove(cells.size() - 1);
                     cell = new Cell(left.line(), left.field(), HeaderKey.tidy(left.text() + ", " + cell.text()));
                 }
@@ -55,15 +59,19 @@ public final class Title {
     public List<String> find(TitleCell place, boolean isDate) {
         Words after = Words.of(place.after());
         List<Cell> labelled = cells.stream()
-                .filter(cell -> after.size() > 0 && Words.of(cell.label().orElse(cell.text())).keys().equals(after.keys()))
+                .filter(cell -> after.size() > 0
+                        && Words.of(cell.label().orElse(cell.text())).keys().equals(after.keys()))
                 .toList();
-        return (labelled.isEmpty() ? cells : labelled).stream()
-                .filter(cell -> !labelled.isEmpty() || isDate || mayHave(cell, place))
-                .filter(cell -> hasBeside(cell, -1, place.below()) && hasBeside(cell, 1, place.above()))
-                .map(cell -> value(cell, after, Words.of(place.before()), isDate))
-                .filter(value -> isDate ? TitleDates.areIn(value) : Words.of(value).size() > 0)
-                .distinct()
-                .toList();
+        return (labelled.isEmpty() ? cells : labelled)
+                .stream()
+                        .filter(cell -> !labelled.isEmpty() || isDate || mayHave(cell, place))
+                        .filter(cell -> hasBeside(cell, -1, place.below()) && hasBeside(cell, 1, place.above()))
+                        .map(cell -> value(cell, after, Words.of(place.before()), isDate))
+                        .filter(value -> isDate
+                                ? TitleDates.areIn(value)
+                                : Words.of(value).size() > 0)
+                        .distinct()
+                        .toList();
     }
 
     /** "Branch manager: Lee" and "Costs by branch and month" name no branch. */
@@ -85,10 +93,11 @@ public final class Title {
         String value = bare(words.behind(start + after.size()));
         if (after.size() > 0 && (value.isEmpty() || (isDate && !TitleDates.areIn(value)))) {
             // Printed forms have cells of their own for day, month and year.
-            value = bare(value + " " + rightOf(cell).stream()
-                    .limit(isDate ? MAX_CELLS : 1)
-                    .map(Cell::text)
-                    .collect(Collectors.joining(" ")));
+            value = bare(value + " "
+                    + rightOf(cell).stream()
+                            .limit(isDate ? MAX_CELLS : 1)
+                            .map(Cell::text)
+                            .collect(Collectors.joining(" ")));
         }
         if (before.size() == 0) {
             return value;
@@ -118,7 +127,8 @@ public final class Title {
                 .map(line -> line(line).toList())
                 .orElse(List.of());
         return next.stream()
-                .filter(other -> other.field() == cell.field() || (next.size() == 1 && line(cell.line()).count() == 1))
+                .filter(other -> other.field() == cell.field()
+                        || (next.size() == 1 && line(cell.line()).count() == 1))
                 .findFirst();
     }
 
@@ -163,7 +173,9 @@ public final class Title {
                 .filter(place -> {
                     List<String> found = find(place, isDate);
                     return found.size() == 1
-                            && (cell.label().isPresent() || cell.text().contains(found.get(0)) || found.get(0).contains(cell.text()));
+                            && (cell.label().isPresent()
+                                    || cell.text().contains(found.get(0))
+                                    || found.get(0).contains(cell.text()));
                 })
                 .findFirst();
     }

@@ -33,9 +33,9 @@ public final class TitleColumns {
     public static final String REASON = "no-title";
 
     /** Leaves room for a number within the longest name of a sender. */
- private static final int MAX_NAME_LENGTH = 55;
+    private static final int MAX_NAME_LENGTH = 55;
 
-private TitleColumns() {}
+    private TitleColumns() {}
 
     /**
      * The values to pin for one table.
@@ -65,36 +65,53 @@ private TitleColumns() {}
     private static void addSender(String name, Terms terms) {
         Message note = Message.of("title.new-sender").with("sender", Decisions.shown(name));
         terms.decisions().note(note);
- if (Growth.isAllowedBy(terms.contract())) {
-            terms.decisions().need(new Growth(Growth.Kind.SENDER, name, ofSender(terms.contract()).orElseThrow(), note));
+        if (Growth.isAllowedBy(terms.contract())) {
+            terms.decisions()
+                    .need(new Growth(
+                            Growth.Kind.SENDER, name, ofSender(terms.contract()).orElseThrow(), note));
         }
     }
 
-    private static Optional<String> value(Title title, TitleCell place, Column column, Terms terms) throws UnreadableFileException {
+    private static Optional<String> value(Title title, TitleCell place, Column column, Terms terms)
+            throws UnreadableFileException {
         boolean isDate = TitleDates.areTakenBy(column);
         List<String> found = title.find(place, isDate);
         if (found.isEmpty()) {
             if (isNeeded(terms.contract(), column)) {
-                throw new UnreadableFileException(REASON, isDate
-                        ? Message.of("title.no-date").with("column", column.title()).with("place", place.shown())
-                        : Message.of("title.missing").with("column", column.title()).with("place", place.shown()));
+                throw new UnreadableFileException(
+                        REASON,
+                        isDate
+                                ? Message.of("title.no-date")
+                                        .with("column", column.title())
+                                        .with("place", place.shown())
+                                : Message.of("title.missing")
+                                        .with("column", column.title())
+                                        .with("place", place.shown()));
             }
-            terms.decisions().note(Message.of("title.empty").with("column", column.title()).with("place", place.shown()));
+            terms.decisions()
+                    .note(Message.of("title.empty")
+                            .with("column", column.title())
+                            .with("place", place.shown()));
             return Optional.empty();
         }
         if (isDate) {
-            return Optional.of(TitleDates.of(String.join("\n", found), terms.decisions()).toString());
+            return Optional.of(
+                    TitleDates.of(String.join("\n", found), terms.decisions()).toString());
         }
         if (found.size() > 1) {
             throw new UnreadableFileException(
-                    REASON, Message.of("title.several").with("column", column.title()).with("values", Decisions.listed(found)));
+                    REASON,
+                    Message.of("title.several").with("column", column.title()).with("values", Decisions.listed(found)));
         }
         return Optional.of(found.get(0));
     }
 
     private static boolean isNeeded(DatasetContract contract, Column column) {
         return column.required()
-                || List.of(ofSender(contract), contract.overview().time(), contract.series().flatMap(SeriesRules::dateColumn))
+                || List.of(
+                                ofSender(contract),
+                                contract.overview().time(),
+                                contract.series().flatMap(SeriesRules::dateColumn))
                         .contains(Optional.of(column.name()));
     }
 
@@ -122,30 +139,36 @@ private TitleColumns() {}
                 .byMarks(ofSender(contract).stream().toList())
                 .apply(List.of(Optional.of(text)))
                 .or(() -> contract.senders().all().stream()
-                        .filter(sender -> Stream.concat(sender.allNames().stream(), sender.mark().map(Sender.Mark::text).stream()).map(HeaderKey::of).anyMatch(HeaderKey.of(text)::equals))
+                        .filter(sender -> Stream.concat(
+                                        sender.allNames().stream(), sender.mark().map(Sender.Mark::text).stream())
+                                .map(HeaderKey::of)
+                                .anyMatch(HeaderKey.of(text)::equals))
                         .map(Sender::name)
                         .findFirst());
     }
 
     /** Long names of organisations begin alike, so their ends are kept. */
-private static String shortened(String name, List<String> taken) {
-if (name.length() <= MAX_NAME_LENGTH) {
-return name;
-}
-String end = "…" + name.substring(name.length() - MAX_NAME_LENGTH).replaceFirst("^\\S* ", "");
-return taken.contains(end) ? end + " " + taken.size() : end;
-}
+    private static String shortened(String name, List<String> taken) {
+        if (name.length() <= MAX_NAME_LENGTH) {
+            return name;
+        }
+        String end = "…" + name.substring(name.length() - MAX_NAME_LENGTH).replaceFirst("^\\S* ", "");
+        return taken.contains(end) ? end + " " + taken.size() : end;
+    }
 
-/** The edit that adds senders, who are recognised by their names in a column. */
+    /** The edit that adds senders, who are recognised by their names in a column. */
     public static Edit senders(Attributes now, String column, List<String> names) {
         ArrayNode senders = Json.mapper().createArrayNode();
         now.of(Attribute.SENDERS).to().forEach(sender -> senders.add(sender.<JsonNode>deepCopy()));
         for (String name : names) {
             ObjectNode sender = senders.valueStream()
-                    .filter(each -> Stream.of("name", "equalTo").map(key -> HeaderKey.of(each.path(key).asText())).anyMatch(HeaderKey.of(name)::equals))
+                    .filter(each -> Stream.of("name", "equalTo")
+                            .map(key -> HeaderKey.of(each.path(key).asText()))
+                            .anyMatch(HeaderKey.of(name)::equals))
                     .map(ObjectNode.class::cast)
                     .findFirst()
-                    .orElseGet(() -> senders.addObject().put("name", shortened(name, senders.findValuesAsText("name"))));
+                    .orElseGet(
+                            () -> senders.addObject().put("name", shortened(name, senders.findValuesAsText("name"))));
             sender.put("column", column).put("equalTo", name).remove("startsWith");
         }
         return Edit.of("", Attribute.SENDERS, senders);

@@ -2,8 +2,8 @@ package io.landfall.engine.layout.title;
 
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.engine.date.TitleDates;
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -25,9 +25,13 @@ public final class TitleRoles {
         List<Title.Cell> named = dated.stream()
                 .filter(cell -> Vocabulary.occursIn(Meaning.COVERED, lead(title, cell)))
                 .toList();
-        return (named.isEmpty() && dated.size() == 1 ? dated : named).stream()
-                .flatMap(cell -> title.place(cell, true).map(place -> new Guess(place, title.label(cell).filter(label -> label.length() > 3))).stream())
-                .findFirst();
+        return (named.isEmpty() && dated.size() == 1 ? dated : named)
+                .stream()
+                        .flatMap(cell -> title
+                                .place(cell, true)
+                                .map(place -> new Guess(place, title.label(cell).filter(label -> label.length() > 3)))
+                                .stream())
+                        .findFirst();
     }
 
     private static String lead(Title title, Title.Cell cell) {
@@ -39,7 +43,8 @@ public final class TitleRoles {
         return Stream.of(Meaning.OFFICE, Meaning.COMPANY)
                 .flatMap(meaning -> title.cells().stream().flatMap(cell -> sender(title, cell, meaning).stream()))
                 .filter(guess -> title.find(guess.place(), false).size() == 1)
-                .filter(guess -> !TitleDates.areIn(title.find(guess.place(), false).get(0)))
+                .filter(guess ->
+                        !TitleDates.areIn(title.find(guess.place(), false).get(0)))
                 .distinct()
                 .toList();
     }
@@ -47,11 +52,16 @@ public final class TitleRoles {
     private static Optional<Guess> sender(Title title, Title.Cell cell, Meaning meaning) {
         Optional<String> label = title.label(cell);
         if (label.isPresent()) {
-            return label.filter(text -> Vocabulary.occursIn(meaning, text) && !Vocabulary.occursIn(Meaning.CONTACT, text))
+            return label.filter(
+                            text -> Vocabulary.occursIn(meaning, text) && !Vocabulary.occursIn(Meaning.CONTACT, text))
                     .map(text -> new Guess(TitleCell.between(text, ""), label));
         }
-        List<String> words = Words.of(TitleDates.before(cell.text())).places().stream().map(MatchResult::group).toList();
-        int at = (int) words.stream().takeWhile(word -> !Vocabulary.occursIn(meaning, word)).count();
+        List<String> words = Words.of(TitleDates.before(cell.text())).places().stream()
+                .map(MatchResult::group)
+                .toList();
+        int at = (int) words.stream()
+                .takeWhile(word -> !Vocabulary.occursIn(meaning, word))
+                .count();
         if (at == words.size()) {
             return Optional.empty();
         }
@@ -64,7 +74,9 @@ public final class TitleRoles {
         }
         String last = words.get(words.size() - 1);
         return Optional.of(new Guess(TitleCell.between(words.get(at), last), Optional.empty()))
-                .filter(any -> at + 2 < words.size() && !Character.isLowerCase(words.get(at + 1).charAt(0)) && Vocabulary.is(Meaning.COVERED, last));
+                .filter(any -> at + 2 < words.size()
+                        && !Character.isLowerCase(words.get(at + 1).charAt(0))
+                        && Vocabulary.is(Meaning.COVERED, last));
     }
 
     /** The cells without label and date. Several files may show that one of them is the sender. */

@@ -14,7 +14,8 @@ record Words(String text, List<MatchResult> places, List<String> keys) {
 
     static Words of(String text) {
         List<MatchResult> places = WORD.matcher(text).results().toList();
-        return new Words(text, places, places.stream().map(word -> key(word.group())).toList());
+        return new Words(
+                text, places, places.stream().map(word -> key(word.group())).toList());
     }
 
     private static String key(String word) {

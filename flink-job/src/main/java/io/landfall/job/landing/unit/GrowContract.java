@@ -153,7 +153,8 @@ final class GrowContract {
                 .forEach(change -> merged.merge(
                         List.of(
                                 change.kind(),
-                                change.kind() == Growth.Kind.NEW_COLUMN || change.kind() == Growth.Kind.SENDER ? HeaderKey.of(change.subject())
+                                change.kind() == Growth.Kind.NEW_COLUMN || change.kind() == Growth.Kind.SENDER
+                                        ? HeaderKey.of(change.subject())
                                         : change.subject()),
                         change,
                         GrowContract::both));
@@ -169,8 +170,15 @@ final class GrowContract {
                 }
                 case TYPE -> edits.add(Edit.of(change.subject(), Attribute.TYPE, change.value()));
                 case FORMAT -> edits.add(Edit.of(change.subject(), Attribute.FORMAT, change.value()));
-                case SENDER -> Edits.apply(List.of(TitleColumns.senders(new Attributes(editor.document()), change.value(), List.of(change.subject()))), editor);
-                case FORM_LINES -> edits.add(FormLines.declaring(TotalRules.of(contract).form().orElseThrow().by(), change.value().lines().toList()));
+                case SENDER ->
+                    Edits.apply(
+                            List.of(TitleColumns.senders(
+                                    new Attributes(editor.document()), change.value(), List.of(change.subject()))),
+                            editor);
+                case FORM_LINES ->
+                    edits.add(FormLines.declaring(
+                            TotalRules.of(contract).form().orElseThrow().by(),
+                            change.value().lines().toList()));
                 case PROVEN_ORDER ->
                     editor.setProperty(
                             editor.root(),
@@ -185,7 +193,9 @@ final class GrowContract {
 
     /** Merges the changes that two files need in one column. If their formats differ, the first is declared. */
     private static Growth both(Growth one, Growth other) {
-        if (one.value().equals(other.value()) || one.kind() == Growth.Kind.FORMAT || one.kind() == Growth.Kind.FORM_LINES) {
+        if (one.value().equals(other.value())
+                || one.kind() == Growth.Kind.FORMAT
+                || one.kind() == Growth.Kind.FORM_LINES) {
             return one;
         }
         int first = width(one.value());
