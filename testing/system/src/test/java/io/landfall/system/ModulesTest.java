@@ -30,11 +30,17 @@ class ModulesTest {
                 libraries.add(Path.of(entry).toUri().toURL());
             }
         }
-        try (URLClassLoader bot = new URLClassLoader(libraries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+        try (URLClassLoader bot =
+                new URLClassLoader(libraries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             assertThat(bot.getResource("org/apache/hadoop/fs/Path.class")).isNull();
-            assertThat(new ClassFileImporter().importPath(engine).get("io.landfall.engine.worker.WorkerRequest").getAllSubclasses())
+            assertThat(new ClassFileImporter()
+                            .importPath(engine)
+                            .get("io.landfall.engine.worker.WorkerRequest")
+                            .getAllSubclasses())
                     .isNotEmpty()
-                    .allSatisfy(request -> assertThat(Class.forName(request.getName(), true, bot).getDeclaredMethods()).isNotEmpty());
+                    .allSatisfy(request -> assertThat(
+                                    Class.forName(request.getName(), true, bot).getDeclaredMethods())
+                            .isNotEmpty());
         }
     }
 
