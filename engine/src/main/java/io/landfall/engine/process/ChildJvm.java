@@ -26,7 +26,7 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
      * Starts one.
      *
      * @param name part of the name of its folder
-     * @param ulimits arguments of one call of {@code ulimit} each
+     * @param ulimits arguments of one call of the shell's command each
      * @param moreClasses further entries of the class path
      */
     public static ChildJvm start(
