@@ -1,8 +1,8 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules;
-import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.source.TopicSource;

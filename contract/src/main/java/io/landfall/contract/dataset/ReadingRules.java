@@ -1,6 +1,6 @@
 package io.landfall.contract.dataset;
 
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.title.TitleCell;
 import java.util.List;
 import java.util.Map;

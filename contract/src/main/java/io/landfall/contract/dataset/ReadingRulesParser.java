@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.dataset.ReadingRules.Percent;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.title.TitleCell;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.mark.MarkWords;
 import io.landfall.contract.internal.series.SeriesWords;
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.contract.internal.sheet.MarkWords;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;

@@ -8,7 +8,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;

@@ -1,8 +1,8 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
-import io.landfall.contract.internal.sheet.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.date.FileDates;

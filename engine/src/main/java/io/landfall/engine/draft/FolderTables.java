@@ -2,7 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.draft.FolderDraft.Unfit;

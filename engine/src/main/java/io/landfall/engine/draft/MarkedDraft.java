@@ -5,7 +5,7 @@ import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.edit.InvalidEditException;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.layout.decision.Decisions;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules.Mode;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Syntax;

@@ -2,7 +2,7 @@ package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.Growth;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.LeftOut;

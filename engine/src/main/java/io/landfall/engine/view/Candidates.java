@@ -1,7 +1,7 @@
 package io.landfall.engine.view;
 
-import io.landfall.contract.internal.sheet.LinePattern;
-import io.landfall.contract.internal.sheet.LinePattern.Trait;
+import io.landfall.contract.internal.mark.LinePattern;
+import io.landfall.contract.internal.mark.LinePattern.Trait;
 import io.landfall.engine.layout.mark.BodyLine;
 import io.landfall.engine.layout.mark.Wording;
 import io.landfall.engine.layout.row.CellKind;

@@ -1,8 +1,8 @@
 package io.landfall.engine.view;
 
-import io.landfall.contract.internal.sheet.LinePattern;
-import io.landfall.contract.internal.sheet.LinePattern.Trait;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.LinePattern;
+import io.landfall.contract.internal.mark.LinePattern.Trait;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.engine.layout.mark.BodyLine;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.value.WrittenNumber;

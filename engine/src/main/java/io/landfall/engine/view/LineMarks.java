@@ -2,8 +2,8 @@ package io.landfall.engine.view;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.InvalidEditException;
-import io.landfall.contract.internal.sheet.LinePattern;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.LinePattern;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.sheet.Pointing;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Lines;

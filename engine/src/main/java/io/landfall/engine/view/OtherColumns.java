@@ -6,7 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.draft.CleanNames;

@@ -3,7 +3,7 @@ package io.landfall.engine.view;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.inspection.ZipContent;

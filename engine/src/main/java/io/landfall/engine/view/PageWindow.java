@@ -2,7 +2,7 @@ package io.landfall.engine.view;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.sheet.SheetRequest;
 import io.landfall.contract.internal.sheet.SheetView;
 import io.landfall.contract.internal.sheet.SheetView.Role;

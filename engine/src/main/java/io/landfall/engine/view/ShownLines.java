@@ -1,8 +1,8 @@
 package io.landfall.engine.view;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.sheet.LinePattern;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.LinePattern;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.engine.layout.mark.BodyLine;
 import io.landfall.engine.layout.mark.FieldNames;

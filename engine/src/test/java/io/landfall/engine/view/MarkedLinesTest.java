@@ -124,7 +124,7 @@ class MarkedLinesTest {
                         "parts with any indent",
                         "NO_DATA 3",
                         "item,n/fig,12/  dried,3/nut,31/oat,5/   rolled,2/rye,8",
-                        "item,n/tea,9/ green,4/yam,2",
+                        "item,n/tea,9/    green,4/ yam,2",
                         "tea|9/yam|2"),
                 Arguments.of(
                         "no header above texts",

@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.decision;
 
 import io.landfall.contract.internal.columns.Growth;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;

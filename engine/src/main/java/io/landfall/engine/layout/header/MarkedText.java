@@ -1,6 +1,6 @@
 package io.landfall.engine.layout.header;
 
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.mark.MarkedHeader;

@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.mark;
 
-import io.landfall.contract.internal.sheet.LinePattern;
-import io.landfall.contract.internal.sheet.LinePattern.Trait;
+import io.landfall.contract.internal.mark.LinePattern;
+import io.landfall.contract.internal.mark.LinePattern.Trait;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.format.record.Grid;
@@ -85,7 +85,7 @@ public record BodyLine(Row row, boolean isAfterGap, boolean isParent) {
         return switch (trait) {
             case BOLD -> row.marks().bold();
             case NOT_BOLD -> !row.marks().bold();
-            case INDENTED -> indent() > 0;
+            case INDENTED -> indent() > 1;
             case CAPITALS ->
                 row.cells().stream()
                         .filter(Wording::hasLetters)

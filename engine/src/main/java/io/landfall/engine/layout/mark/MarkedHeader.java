@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.mark;
 
-import io.landfall.contract.internal.sheet.LinePattern;
-import io.landfall.contract.internal.sheet.Mark;
+import io.landfall.contract.internal.mark.LinePattern;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.format.record.Grid;

@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.mark;
 
-import io.landfall.contract.internal.sheet.LinePattern;
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.contract.internal.sheet.MarkWords;
+import io.landfall.contract.internal.mark.LinePattern;
+import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.mark.MarkWords;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.LeftOut.Kind;
 import io.landfall.contract.reading.Question;

@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.mark;
 
-import io.landfall.contract.internal.sheet.Mark;
-import io.landfall.contract.internal.sheet.MarkWords;
+import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.mark.MarkWords;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;

@@ -1,4 +1,4 @@
-package io.landfall.contract.internal.sheet;
+package io.landfall.contract.internal.mark;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;

@@ -1,4 +1,4 @@
-package io.landfall.contract.internal.sheet;
+package io.landfall.contract.internal.mark;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -41,6 +41,7 @@ public record LinePattern(
     public enum Trait {
         BOLD,
         NOT_BOLD,
+        /** By two steps or spaces at least; a single space is often a slip. */
         INDENTED,
         /** Its first words have no small letters. */
         CAPITALS,

@@ -1,8 +1,7 @@
-package io.landfall.contract.internal.sheet;
+package io.landfall.contract.internal.mark;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
-import io.landfall.contract.reading.Syntax;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,12 +20,7 @@ public final class MarkWords {
             case ONLY_SHEET -> Message.of("mark.only-sheet").with("sheet", value);
             case LEAVE_SHEET -> Message.of("mark.leave-sheet").with("sheet", value);
             case CHARSET -> Message.of("mark.charset").with("charset", value);
-            case DELIMITER ->
-                Message.of("mark.delimiter")
-                        .with(
-                                "delimiter",
-                                Syntax.ofText(value.length() == 1 ? Syntax.Kind.DELIMITED : Syntax.Kind.SPACES, value)
-                                        .inWords());
+            case DELIMITER -> Message.of("mark.delimiter").with("delimiter", delimiter(value));
             case HEADER -> Message.of("mark.header").with("names", Phrases.first(mark.names(), MAX_NAMED));
             case NO_HEADER -> Message.of("mark.no-header");
             case COLUMNS ->
@@ -46,6 +40,15 @@ public final class MarkWords {
             case NO_DATA -> Message.of("mark.no-data").with("like", like);
             case DATA -> Message.of("mark.data").with("like", like);
         };
+    }
+
+    private static Message delimiter(String value) {
+        if (value.length() > 1) {
+            return Message.of("layout.spaces");
+        }
+        return value.equals("\t")
+                ? Message.of("layout.tabs")
+                : Message.of("layout.delimiter").with("sign", value);
     }
 
     private static Message of(LinePattern like) {
