@@ -204,7 +204,9 @@ public final class RowScreen {
             return true;
         }
         String[] cells = delimiter.split(row.raw(), -1);
-        long blank = Stream.of(cells).filter(String::isBlank).count();
+        long blank = Stream.of(cells)
+                .filter(cell -> cell.isBlank() || (isLenient && cell.equals("\"\"")))
+                .count();
         // An unlabelled total or a remark lacks most of the identifying cells.
         return blank > Math.max(1, identifying.length / 2)
                 || (blank == 1 && identifying.length <= 2)

@@ -90,6 +90,21 @@ class PrintedTablesTest {
     }
 
     @Test
+    void findsAPageBreakAmongQuotedFieldsWithTheAmountFirst() throws IOException {
+        String text = """
+                amount,text,day
+                41,tea,2025-05-11
+                17,rye,2025-05-12
+                58,Carried over,""
+                "","",Page 1
+                58,Carried over,""
+                23,oil,2025-05-13
+                """;
+
+        assertThat(drafted(Reading.utf8(text)).trial().rows()).isEqualTo(3);
+    }
+
+    @Test
     void aTransferAtTheEndOfAPageIsARow() throws IOException {
         List<List<String>> lines = statement("Seite #", "Übertrag", "Übertrag");
         lines.set(8, List.of("2025-05-15", "Übertrag", "", "500.25"));

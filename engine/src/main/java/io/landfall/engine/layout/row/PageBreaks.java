@@ -191,12 +191,14 @@ public final class PageBreaks {
     }
 
     /** In several languages the word also names a transfer, which has a date. */
-    private static boolean isCarried(Row row, String text) {
+    private boolean isCarried(Row row, String text) {
         if (!Vocabulary.occursIn(Meaning.CARRIED, text)) {
             return false;
         }
         List<CellKind> kinds = row.texts().stream().map(CellKind::of).toList();
-        boolean isIdentified = kinds.contains(CellKind.TIME) || (kinds.get(0) == CellKind.NUMBER && !row.isBlank(0));
+        boolean isIdentified = shape.kinds().contains(CellKind.TIME)
+                ? kinds.contains(CellKind.TIME)
+                : CellKind.of(row, 0) == CellKind.NUMBER;
         String words = Vocabulary.wordsOf(text);
         return Collections.frequency(kinds, CellKind.TEXT) == 1
                 && (!isIdentified
