@@ -146,20 +146,22 @@ class HierarchyTest {
     }
 
     @Test
-void aStrayIndentMakesNoGroup() throws IOException {
-WrittenBook book = book("spaces", "tea,5,50", ">green,2,20", ">black,3,30", "fruit,5,47", ">fig,4,40", ">>plum,1,7");
+    void aStrayIndentMakesNoGroup() throws IOException {
+        WrittenBook book =
+                book("spaces", "tea,5,50", ">green,2,20", ">black,3,30", "fruit,5,47", ">fig,4,40", ">>plum,1,7");
 
-assertThat(names(Reading.of(SERIES, book))).isEqualTo("green black fig plum");
-}
+        assertThat(names(Reading.of(SERIES, book))).isEqualTo("green black fig plum");
+    }
 
-@Test
-void anItemWithoutFiguresIsARow() throws IOException {
-WrittenBook book = book("outline", "tea,5,50", ">green,2,20", ">white", ">black,3,30").merge("A4:C4");
+    @Test
+    void anItemWithoutFiguresIsARow() throws IOException {
+        WrittenBook book = book("outline", "tea,5,50", ">green,2,20", ">white", ">black,3,30")
+                .merge("A4:C4");
 
-assertThat(names(Reading.of(SERIES, book))).isEqualTo("green white black");
-}
+        assertThat(names(Reading.of(SERIES, book))).isEqualTo("green white black");
+    }
 
-@Test
+    @Test
     void aHighlightedRowIsARow() throws IOException {
         assertThat(Reading.of(SERIES, book("bold", "tea,9,90", ">fig,4,40", ">plum,1,7", "salt,3,5", ">rice,8,2"))
                         .rows())

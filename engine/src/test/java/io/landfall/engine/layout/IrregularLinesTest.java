@@ -1,109 +1,126 @@
 package io.landfall.engine.layout;
 
-import java.util.List;
 import static io.landfall.engine.layout.SecondLookTest.names;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class IrregularLinesTest {
 
-private static final String COLUMNS = "{name: shop, logicalType: string}, {name: town, logicalType: string}, {name: item, logicalType: string}, {name: amount, logicalType: number}";
-private static final DatasetContract SERIES = Reading.contract(COLUMNS, "reading: ask", "series: additions");
-private static final String SALES = "shop,town,item,amount\nmill,Ely,oats,-4\nquay,Rye,salt,-7\n";
+    private static final String COLUMNS =
+            "{name: shop, logicalType: string}, {name: town, logicalType: string}, {name: item, logicalType: string}, {name: amount, logicalType: number}";
+    private static final DatasetContract SERIES = Reading.contract(COLUMNS, "reading: ask", "series: additions");
+    private static final String SALES = "shop,town,item,amount\nmill,Ely,oats,-4\nquay,Rye,salt,-7\n";
 
-private static DatasetContract draft(String text) throws IOException {
-return Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
-}
+    private static DatasetContract draft(String text) throws IOException {
+        return Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
+    }
 
-private static Reading drafted(String text) throws IOException {
-return Reading.of(draft(text), text);
-}
+    private static Reading drafted(String text) throws IOException {
+        return Reading.of(draft(text), text);
+    }
 
-@Test
-void asksAboutAFigureBelowTheRowsInAnyLanguage() throws IOException {
-String text = SALES + "\n,,Yhteensä,11\n";
+    @Test
+    void asksAboutAFigureBelowTheRowsInAnyLanguage() throws IOException {
+        String text = SALES + "\n,,Yhteensä,11\n";
 
-assertThat(names(Reading.answered(SERIES, text, 0))).isEqualTo("mill quay");
-assertThat(Reading.of(Reading.contract(COLUMNS), text).rows()).hasSize(3);
-assertThat(Reading.of(SERIES, SALES + ",,figs,5\n").rows()).hasSize(3);
-}
+        assertThat(names(Reading.answered(SERIES, text, 0))).isEqualTo("mill quay");
+        assertThat(Reading.of(Reading.contract(COLUMNS), text).rows()).hasSize(3);
+        assertThat(Reading.of(SERIES, SALES + ",,figs,5\n").rows()).hasSize(3);
+    }
 
-@Test
-void asksAboutSingleTextsBetweenRows() throws IOException {
-WrittenBook book = new WrittenBook().sheet("a").row("shop", "town", "item", "amount").row("mill", "Ely", "oats", 4)
-.row("", "", "Spices").row("quay", "Rye", "salt", 7).row("", "", "Fruit").row("farm", "Ayr", "figs", 9);
+    @Test
+    void asksAboutSingleTextsBetweenRows() throws IOException {
+        WrittenBook book = new WrittenBook()
+                .sheet("a")
+                .row("shop", "town", "item", "amount")
+                .row("mill", "Ely", "oats", 4)
+                .row("", "", "Spices")
+                .row("quay", "Rye", "salt", 7)
+                .row("", "", "Fruit")
+                .row("farm", "Ayr", "figs", 9);
 
-assertThat(names(Reading.answered(SERIES, book.xlsx(), 0))).isEqualTo("mill quay farm");
-}
+        assertThat(names(Reading.answered(SERIES, book.xlsx(), 0))).isEqualTo("mill quay farm");
+    }
 
-@Test
-void findsTheDelimiterBelowAlignedSettings() throws IOException {
-String text = "Gain of stage:    12\n".repeat(40) + "run time\tu\ti\n" + "7\t0.5\t2.5\n".repeat(5);
+    @Test
+    void findsTheDelimiterBelowAlignedSettings() throws IOException {
+        String text = "Gain of stage:    12\n".repeat(40) + "run time\tu\ti\n" + "7\t0.5\t2.5\n".repeat(5);
 
-assertThat(draft(text).columns()).extracting(Column::source).containsExactly("run time", "u", "i");
-}
+        assertThat(draft(text).columns()).extracting(Column::source).containsExactly("run time", "u", "i");
+    }
 
-@Test
-void asksAboutASumAtAnyPlaceAndASecondBreakdown() throws IOException {
-String header = "shop,town,item,amount\n";
-String first = "mill,Ely,oats,410.25\nquay,Rye,salt,977.13\n";
-String second = "farm,Ayr,figs,88.41\ndock,Wye,rice,203.77\n";
-String sum = "firm,any,any,1679.56\n";
-String regions = "north,any,any,498.66\nsouth,any,any,1180.90\n";
+    @Test
+    void asksAboutASumAtAnyPlaceAndASecondBreakdown() throws IOException {
+        String header = "shop,town,item,amount\n";
+        String first = "mill,Ely,oats,410.25\nquay,Rye,salt,977.13\n";
+        String second = "farm,Ayr,figs,88.41\ndock,Wye,rice,203.77\n";
+        String sum = "firm,any,any,1679.56\n";
+        String regions = "north,any,any,498.66\nsouth,any,any,1180.90\n";
 
-for (String body : List.of(first + sum + second, sum + regions + first + second)) {
-assertThat(names(Reading.answered(SERIES, header + body, 0))).isEqualTo("mill quay farm dock");
-}
-}
+        for (String body : List.of(first + sum + second, sum + regions + first + second)) {
+            assertThat(names(Reading.answered(SERIES, header + body, 0))).isEqualTo("mill quay farm dock");
+        }
+    }
 
-@Test
-void aSingleSpaceSeparatesAlignedNumbers() throws IOException {
-assertThat(drafted("   7   0.5 2.5e+00\n".repeat(12)).rows()).hasSize(12).containsOnly("7|0.5|2.5");
-}
+    @Test
+    void aSingleSpaceSeparatesAlignedNumbers() throws IOException {
+        assertThat(drafted("   7   0.5 2.5e+00\n".repeat(12)).rows())
+                .hasSize(12)
+                .containsOnly("7|0.5|2.5");
+    }
 
-@Test
-void aCommentFarAboveTheRowsIsNoHeader() throws IOException {
-String text = "# written at sea by hand\n" + "# ok\n".repeat(9) + "7 0.5 2.5 4 9\n".repeat(30);
+    @Test
+    void aCommentFarAboveTheRowsIsNoHeader() throws IOException {
+        String text = "# written at sea by hand\n" + "# ok\n".repeat(9) + "7 0.5 2.5 4 9\n".repeat(30);
 
-assertThat(drafted(text).rows()).hasSize(30).containsOnly("7|0.5|2.5|4|9");
-}
+        assertThat(drafted(text).rows()).hasSize(30).containsOnly("7|0.5|2.5|4|9");
+    }
 
-@Test
-void doubtsADraftWhoseTextsHoldAlignedAmounts() throws IOException {
-assertThat(draft("shop;account\n" + "mill;4.50    14.25\n".repeat(4)).reading().open()).contains("types");
-}
+    @Test
+    void doubtsADraftWhoseTextsHoldAlignedAmounts() throws IOException {
+        assertThat(draft("shop;account\n" + "mill;4.50    14.25\n".repeat(4))
+                        .reading()
+                        .open())
+                .contains("types");
+    }
 
-@Test
-void findsFewMeasurementsBelowManySettings() throws IOException {
-String text = "gain;switch;on;first stage\n".repeat(20) + "step;u;i;r;p;q\n" + "7;0.5;2.5;4;9;3\n".repeat(4);
+    @Test
+    void findsFewMeasurementsBelowManySettings() throws IOException {
+        String text = "gain;switch;on;first stage\n".repeat(20) + "step;u;i;r;p;q\n" + "7;0.5;2.5;4;9;3\n".repeat(4);
 
-assertThat(drafted(text).rows()).hasSize(4).containsOnly("7|0.5|2.5|4|9|3");
-}
+        assertThat(drafted(text).rows()).hasSize(4).containsOnly("7|0.5|2.5|4|9|3");
+    }
 
-@Test
-void leavesOutTheTitleOfEachBlock() throws IOException {
-String block = "step;u;i;r;p\n7;0.5;2.5;4;9\n8;0.6;2.1;3;8\n";
+    @Test
+    void leavesOutTheTitleOfEachBlock() throws IOException {
+        String block = "step;u;i;r;p\n7;0.5;2.5;4;9\n8;0.6;2.1;3;8\n";
 
-assertThat(drafted("sweep;up\n" + block + "sweep;down\n" + block).rows()).containsExactly("7|0.5|2.5|4|9", "8|0.6|2.1|3|8", "7|0.5|2.5|4|9", "8|0.6|2.1|3|8");
-}
+        assertThat(drafted("sweep;up\n" + block + "sweep;down\n" + block).rows())
+                .containsExactly("7|0.5|2.5|4|9", "8|0.6|2.1|3|8", "7|0.5|2.5|4|9", "8|0.6|2.1|3|8");
+    }
 
-@Test
-void keepsAHeaderThatNamesOnlyTheFirstFields() throws IOException {
-String text = "day;paid;left;text\n2025-03-01;5;70;rent;flat;March\n2025-03-02;8;62;gas;flat;May\n2025-03-04;2;60;tea;shop;May\n";
+    @Test
+    void keepsAHeaderThatNamesOnlyTheFirstFields() throws IOException {
+        String text =
+                "day;paid;left;text\n2025-03-01;5;70;rent;flat;March\n2025-03-02;8;62;gas;flat;May\n2025-03-04;2;60;tea;shop;May\n";
 
-assertThat(draft(text).columns()).extracting(Column::source).hasSize(6).startsWith("day", "paid", "left", "text");
-}
+        assertThat(draft(text).columns())
+                .extracting(Column::source)
+                .hasSize(6)
+                .startsWith("day", "paid", "left", "text");
+    }
 
-@Test
-void countsAboveTheTimesAreNoRows() throws IOException {
-String names = "day,a,b,c,d,e,f,g,h,i,j,k\n";
-String text = "kind" + ",flow".repeat(11) + "\nsamples" + ",9".repeat(11) + "\n" + names + ("2025-03-01" + ",2.5".repeat(11) + "\n").repeat(9);
+    @Test
+    void countsAboveTheTimesAreNoRows() throws IOException {
+        String names = "day,a,b,c,d,e,f,g,h,i,j,k\n";
+        String text = "kind" + ",flow".repeat(11) + "\nsamples" + ",9".repeat(11) + "\n" + names
+                + ("2025-03-01" + ",2.5".repeat(11) + "\n").repeat(9);
 
-assertThat(draft(text).columns()).extracting(Column::source).startsWith("day", "a", "b");
-}
+        assertThat(draft(text).columns()).extracting(Column::source).startsWith("day", "a", "b");
+    }
 }

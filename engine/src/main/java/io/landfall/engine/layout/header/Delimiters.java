@@ -60,9 +60,10 @@ public final class Delimiters {
         Syntax spaces = Syntax.ofText(Syntax.Kind.SPACES, "");
         List<Row> words = head(text.with(spaces).grid(1));
         scores.put(spaces, hasNumbers(words) ? 0.8 * score(words, ' ') : 0);
-if (SpacedNumbers.count(lines) > aligned.map(syntax -> syntax.cuts().size()).orElse(0) + 1) {
-scores.put(spaces, 1.0);
-}
+        if (SpacedNumbers.count(lines)
+                > aligned.map(syntax -> syntax.cuts().size()).orElse(0) + 1) {
+            scores.put(spaces, 1.0);
+        }
         int absent = USUAL.chars()
                 .filter(sign -> lines.stream().allMatch(line -> line.indexOf(sign) < 0))
                 .findFirst()
@@ -119,9 +120,9 @@ scores.put(spaces, 1.0);
     /** The share of the text in rows of the usual size, times the share of cells that no other delimiter would split;
      * more if all rows have the size of a plain first one. */
     private static double score(List<Row> rows, char sign) {
-if (sign != ' ' && TableWidth.endWithMeasurements(rows)) {
-return 1;
-}
+        if (sign != ' ' && TableWidth.endWithMeasurements(rows)) {
+            return 1;
+        }
         int width = Frame.usualSize(rows);
         List<Row> table = width < 2 ? Frame.beforeTrailer(rows) : rows;
         if (table.size() < rows.size()) {

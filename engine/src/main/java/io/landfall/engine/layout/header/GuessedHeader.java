@@ -146,11 +146,13 @@ public final class GuessedHeader {
     }
 
     /** Among many comments, some have about as many words as the table has fields. */
-private boolean isDistantComment(int at, int data) {
-return data - at > 2 * MAX_HEIGHT && rows.get(at).text(0).matches("[#*%]") && rows.get(at + 1).text(0).startsWith(rows.get(at).text(0));
-}
+    private boolean isDistantComment(int at, int data) {
+        return data - at > 2 * MAX_HEIGHT
+                && rows.get(at).text(0).matches("[#*%]")
+                && rows.get(at + 1).text(0).startsWith(rows.get(at).text(0));
+    }
 
-private boolean isRepetition(int at) {
+    private boolean isRepetition(int at) {
         return rows.subList(0, at).stream()
                 .anyMatch(row -> row.cells().equals(rows.get(at).cells()));
     }

@@ -1,15 +1,15 @@
 package io.landfall.engine.layout.header;
 
-import java.util.Collections;
-import io.landfall.format.record.Row;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Handles a header with one name fewer than the rows have values, as R writes it. An unquoted comma looks the same. */
@@ -23,10 +23,12 @@ final class UnnamedField {
      */
     static Frame settle(Frame frame, List<Column> declared, Decisions decisions) throws UnreadableFileException {
         int width = frame.names().size();
-int widest = frame.below().stream().mapToInt(Row::extent).max().orElse(0);
-if (!frame.header().isEmpty() && frame.below().size() > 1 && frame.below().stream().allMatch(row -> row.extent() > width + 1)) {
-return withLastFields(frame, widest, declared, decisions);
-}
+        int widest = frame.below().stream().mapToInt(Row::extent).max().orElse(0);
+        if (!frame.header().isEmpty()
+                && frame.below().size() > 1
+                && frame.below().stream().allMatch(row -> row.extent() > width + 1)) {
+            return withLastFields(frame, widest, declared, decisions);
+        }
         long longer =
                 frame.below().stream().filter(row -> row.extent() == width + 1).count();
         if (frame.header().isEmpty()
@@ -56,18 +58,22 @@ return withLastFields(frame, widest, declared, decisions);
         return frame.withNames(names);
     }
 
-/** Some banks continue the last text in any number of further fields. */
-private static Frame withLastFields(Frame frame, int fields, List<Column> declared, Decisions decisions) throws UnreadableFileException {
-int width = frame.names().size();
-if (declared.isEmpty()) {
-decisions.decide(new Question(Question.Kind.UNNAMED_FIELD, "", frame.scope(),
-Message.of("question.unnamed.several").with("names", width).with("fields", fields),
-List.of(new Choice("last", Message.of("question.unnamed.several.last")), Decisions.refusal())));
-} else if (declared.stream().noneMatch(column -> column.position() > width)) {
-return frame;
-}
-List<String> names = new ArrayList<>(frame.names());
-names.addAll(Collections.nCopies(fields - width, ""));
-return frame.withNames(names);
-}
+    /** Some banks continue the last text in any number of further fields. */
+    private static Frame withLastFields(Frame frame, int fields, List<Column> declared, Decisions decisions)
+            throws UnreadableFileException {
+        int width = frame.names().size();
+        if (declared.isEmpty()) {
+            decisions.decide(new Question(
+                    Question.Kind.UNNAMED_FIELD,
+                    "",
+                    frame.scope(),
+                    Message.of("question.unnamed.several").with("names", width).with("fields", fields),
+                    List.of(new Choice("last", Message.of("question.unnamed.several.last")), Decisions.refusal())));
+        } else if (declared.stream().noneMatch(column -> column.position() > width)) {
+            return frame;
+        }
+        List<String> names = new ArrayList<>(frame.names());
+        names.addAll(Collections.nCopies(fields - width, ""));
+        return frame.withNames(names);
+    }
 }

@@ -57,7 +57,8 @@ public final class UnitRows {
         }
         return (known > 0 && 2 * known >= unknown)
                 || ((unknown > 0 || row.texts().contains("-"))
-                        && row.extent() > 1 && !shape.identifying().isEmpty()
+                        && row.extent() > 1
+                        && !shape.identifying().isEmpty()
                         && row.text(shape.identifying().get(0)).isEmpty());
     }
 

@@ -92,8 +92,8 @@ final class Figures {
 
     Line of(Row row, boolean isGroup) {
         double[] values = new double[fields.length];
-// A group may be named by a number, such as a size or a year.
-boolean isOnlyName = row.isOfSheet() && row.size() > 2 && row.extent() == 1;
+        // A group may be named by a number, such as a size or a year.
+        boolean isOnlyName = row.isOfSheet() && row.size() > 2 && row.extent() == 1;
         for (int column = 0; column < values.length; column++) {
             values[column] = isOnlyName ? Double.NaN : number(row, fields[column]);
         }

@@ -102,25 +102,28 @@ final class Hierarchy {
     }
 
     /** A stray indent makes a line a part of its neighbour. It is an item if the sum of a higher group then agrees. */
-private static Hierarchy withoutStrayMarks(List<Line> lines, Amounts amounts, int[] depths, Set<Long> beforeParts) {
-Hierarchy marked = new Hierarchy(lines, amounts, depths, beforeParts);
-Set<Long> neighbours = marked.unequal.stream()
-.filter(group -> group.level() > 0 && group.inside().size() == 1)
-.map(group -> group.head().number())
-.filter(number -> !beforeParts.contains(number))
-.collect(Collectors.toSet());
-if (neighbours.isEmpty()) {
-return marked;
-}
-int[] levelled = IntStream.range(0, depths.length)
-.map(at -> depths[at > 0 && neighbours.contains(lines.get(at - 1).number()) ? at - 1 : at]).toArray();
-Hierarchy other = new Hierarchy(lines, amounts, levelled, beforeParts);
-boolean haveNoFigures = marked.unequal.stream().filter(group -> neighbours.contains(group.head().number()))
-.noneMatch(group -> group.inside().get(0).hasNumbers());
-return haveNoFigures || other.unequal.size() + neighbours.size() < marked.unequal.size() ? other : marked;
-}
+    private static Hierarchy withoutStrayMarks(List<Line> lines, Amounts amounts, int[] depths, Set<Long> beforeParts) {
+        Hierarchy marked = new Hierarchy(lines, amounts, depths, beforeParts);
+        Set<Long> neighbours = marked.unequal.stream()
+                .filter(group -> group.level() > 0 && group.inside().size() == 1)
+                .map(group -> group.head().number())
+                .filter(number -> !beforeParts.contains(number))
+                .collect(Collectors.toSet());
+        if (neighbours.isEmpty()) {
+            return marked;
+        }
+        int[] levelled = IntStream.range(0, depths.length)
+                .map(at ->
+                        depths[at > 0 && neighbours.contains(lines.get(at - 1).number()) ? at - 1 : at])
+                .toArray();
+        Hierarchy other = new Hierarchy(lines, amounts, levelled, beforeParts);
+        boolean haveNoFigures = marked.unequal.stream()
+                .filter(group -> neighbours.contains(group.head().number()))
+                .noneMatch(group -> group.inside().get(0).hasNumbers());
+        return haveNoFigures || other.unequal.size() + neighbours.size() < marked.unequal.size() ? other : marked;
+    }
 
-/** Whether a line only says "of which:". */
+    /** Whether a line only says "of which:". */
     static boolean isOnlyIntroduction(Line line) {
         return line.filled() == 1 && Vocabulary.is(Meaning.PART, Vocabulary.wordsOf(line.label()));
     }
@@ -234,7 +237,8 @@ return haveNoFigures || other.unequal.size() + neighbours.size() < marked.unequa
                 && !group.head().isGroup()
                 && !group.lacksCells()
                 && (summed.length > 0 ? IntStream.of(summed) : IntStream.range(0, amounts.columns()))
-                        .allMatch(column -> amounts.of(group.head(), column) >= amounts.sum(group.parts(), column) || agrees(group, column));
+                        .allMatch(column -> amounts.of(group.head(), column) >= amounts.sum(group.parts(), column)
+                                || agrees(group, column));
     }
 
     Verdict verdict() {

@@ -78,11 +78,11 @@ final class SumRows {
         }
         Amounts amounts = new Amounts(lines);
         List<Line> repeating = Breakdowns.among(lines, amounts);
-return repeating.isEmpty() ? ofNeighbours(lines, amounts) : repeating;
-}
+        return repeating.isEmpty() ? ofNeighbours(lines, amounts) : repeating;
+    }
 
-private static List<Line> ofNeighbours(List<Line> lines, Amounts amounts) {
-SumRows down = scan(lines, amounts);
+    private static List<Line> ofNeighbours(List<Line> lines, Amounts amounts) {
+        SumRows down = scan(lines, amounts);
         Collections.reverse(lines);
         SumRows best = down.or(scan(lines, amounts));
         boolean coversMost = 3 * (best.stack.size() - best.sums.cardinality()) <= lines.size()

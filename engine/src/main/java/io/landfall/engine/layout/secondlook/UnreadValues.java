@@ -140,7 +140,7 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
     /** A single whole number is often a code, or the number of a house. */
     private static boolean hasValues(Row row, int[] fields) {
         return IntStream.of(fields).mapToObj(row::text).anyMatch(UnreadValues::isValue)
-|| row.texts().stream().anyMatch(UnreadValues::isUnsplit)
+                || row.texts().stream().anyMatch(UnreadValues::isUnsplit)
                 || IntStream.of(fields)
                                 .mapToObj(row::text)
                                 .filter(COUNT.asMatchPredicate())
@@ -149,11 +149,13 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
     }
 
     /** An amount beside a wide gap is no code, whatever its header says. */
-private static boolean isUnsplit(String text) {
-return text.length() <= MAX_LENGTH && text.contains("   ") && AMOUNT.matcher(text).find();
-}
+    private static boolean isUnsplit(String text) {
+        return text.length() <= MAX_LENGTH
+                && text.contains("   ")
+                && AMOUNT.matcher(text).find();
+    }
 
-private static boolean isValue(String text) {
+    private static boolean isValue(String text) {
         return switch (CellKind.of(text)) {
             case TIME -> true;
             case NUMBER -> text.contains(".") || text.contains(",");
