@@ -88,14 +88,8 @@ final class ContractParser {
                 names,
                 allSql,
                 arrival.deliveries().isPresent());
-
-        if (allSql.isPresent()
-                && arrival.source().orElse(null) instanceof TopicSource topic
-                && topic.window().isPresent()) {
-            problems.key(
-                    SourceParser.server(document),
-                    "has a landfall.window, which sees rows before SQL changes them; declare it in another contract for the"
-                            + " same topic, without SQL");
+        if (allSql.isPresent()) {
+            refuseWindow(document, problems, arrival);
         }
         Senders senders =
                 SendersParser.read(document, problems, properties.value(SendersParser.SENDERS), columns, reading);
@@ -129,6 +123,16 @@ final class ContractParser {
                 senders,
                 overview,
                 relation);
+    }
+
+    private static void refuseWindow(ContractDocument document, ContractProblems problems, ArrivalRules arrival) {
+        if (arrival.source().orElse(null) instanceof TopicSource topic
+                && topic.window().isPresent()) {
+            problems.key(
+                    SourceParser.server(document),
+                    "has a landfall.window, which sees rows before SQL changes them; declare it in another contract for the"
+                            + " same topic, without SQL");
+        }
     }
 
     /** The sheet to read. Digits are a sheet number, so a sheet name can't consist of digits only. */

@@ -7,7 +7,6 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.worker.NoAnswerException;
 import io.landfall.engine.worker.WorkerRequest;
 import java.io.IOException;
-import java.net.URI;
 import java.util.Optional;
 
 /**

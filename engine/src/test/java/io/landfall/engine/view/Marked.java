@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** The view of a file, and the contract after its edits were saved. */
+@SuppressWarnings("ArrayRecordComponent") // never compared
 record Marked(byte[] file, String before, SheetView view) {
     static Pointing at(Pointing.Kind kind, long... lines) {
         return new Pointing(kind, "", LongStream.of(lines).boxed().toList(), List.of(), "");

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param sheets the sheets of a workbook, or the tables in a zip; a single text has one with an empty name
  * @param marks those in force, saved or not
- * @param edits what saves the pointings: the changes for {@code edit} of a dataset, or for {@code propose} after those that the
+ * @param edits what saves the pointings: the changes of a dataset's contract, or those that follow the changes that a
  *     proposal has
  * @param problems why pointings have no effect
  * @param result empty if the file is refused; with a question, what the recommended answers give
