@@ -5,6 +5,7 @@ import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.bank.BankFormat;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,10 @@ final class DraftTotals {
     }
 
     static List<String> sums(List<ColumnDraft> columns) {
+        // The plain amount of a bank's documents would add receipts to payments.
+        boolean hasSigned = columns.stream().anyMatch(column -> column.header().equals(BankFormat.SIGNED));
         return columns.stream()
+                .filter(column -> !hasSigned || column.header().equals(BankFormat.SIGNED))
                 .filter(column -> column.type().logicalType().matches("number|integer"))
                 .filter(column ->
                         !Set.of(Values.KEY, Values.PERCENTS, Values.FRACTIONS).contains(column.values()))

@@ -40,7 +40,7 @@ class BankExchangeTest {
     @ValueSource(strings = {"windows-1251", "IBM866", "UTF-8", "UTF-16"})
     void readsARowForEachDocumentAndChecksTheTurnovers(String charset) throws IOException {
         Reading reading = Reading.of(draft(STATEMENT), STATEMENT.getBytes(Charset.forName(charset)), Map.of());
-        assertThat(reading.rows()).containsExactly("Ордер|70.25|2026-04-02|Итого за\nчай|", "Чек|20.00|||408");
+        assertThat(reading.rows()).containsExactly("Ордер|70.25|2026-04-02|Итого за\nчай|70.25|", "Чек|20.00|||-20.00|408");
         assertThat(reading.notes())
                 .containsExactly(
                         "ВсегоПоступило, 70.25, agrees with the documents",
@@ -58,7 +58,17 @@ class BankExchangeTest {
                                 file(
                                         "СекцияДокумент=Чек\nНомер=7/А\nСумма=0.55\nДатаСписано=03.05.2026\nКонецДокумента\n"))
                         .rows())
-                .containsExactly("Чек|7/А|0.55|2026-05-03");
+                .containsExactly("Чек|7/А|0.55|2026-05-03|-0.55");
+    }
+
+    @Test
+    void totalsReceiptsMinusPayments() throws IOException {
+        DatasetContract contract = draft(STATEMENT);
+        assertThat(contract.overview().sums()).map(contract::titleOf).containsExactly("СуммаСоЗнаком");
+        String transfer = PAYMENT.replace("=408", "=408\nПолучательСчет=407");
+        assertThat(Reading.of(contract, file("РасчСчет=407\nРасчСчет=408\n" + PAYMENT + transfer))
+                        .rows())
+                .containsExactly("Чек|20.00|||-20.00|408", "Чек|20.00|||0.00|408");
     }
 
     @Test
@@ -79,7 +89,7 @@ class BankExchangeTest {
     void takesNoFieldForTheNewNameOfAnother() throws IOException {
         assertThat(Reading.of(draft(STATEMENT), STATEMENT.replace("ПлательщикСчет", "ПлательщикРасчСчет"))
                         .rows())
-                .contains("Чек|20.00|||");
+                .contains("Чек|20.00|||-20.00|");
         assertThat(Reading.of(draft(STATEMENT), file(account(1, 1, "0", "0"))).rows())
                 .isEmpty();
     }

@@ -16,11 +16,16 @@ import java.util.Optional;
 
 /** The text {@code 1CClientBankExchange}, versions 1.01 to 1.03. Each document is a record. */
 public final class BankFormat implements Format {
+    /** A field that is added to each document: its amount, which is negative for a payment. */
+    public static final String SIGNED = "СуммаСоЗнаком";
+
+    static final String AMOUNT = "Сумма";
+
     private static final int EDGE = 512;
 
     /** Whether a field is an amount. Digits in any other are a code, and have letters or points in the next statement. */
     public static boolean isAmount(String field) {
-        return field.contains("Сумма");
+        return field.contains(AMOUNT);
     }
 
     /** Whether a field is a date, although a statement may have none in it. */
@@ -51,10 +56,11 @@ public final class BankFormat implements Format {
     @Override
     public RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax)
             throws IOException {
-        return new Documents(new BankSections(container, entry), new RecordBuilder(contract, true));
+        return new Documents(
+                BankStatement.ofAccounts(container, entry), new BankSections(container, entry), new RecordBuilder(contract, true));
     }
 
-    private record Documents(BankSections sections, RecordBuilder record) implements RecordReader {
+    private record Documents(BankStatement statement, BankSections sections, RecordBuilder record) implements RecordReader {
         @Override
         public List<String> fields() {
             return record.paths().names();
@@ -83,6 +89,7 @@ public final class BankFormat implements Format {
         }
 
         private void emit(BankSections.Section document, RecordSink sink) {
+            document.fields().put(SIGNED, statement.signed(document));
             record.begin();
             record.startObject();
             document.fields().forEach((name, value) -> {

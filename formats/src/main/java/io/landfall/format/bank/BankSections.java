@@ -8,9 +8,11 @@ import io.landfall.format.text.TextLines;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +31,7 @@ final class BankSections implements Closeable {
 
     private final TextLines lines;
     private final Map<String, String> header = new LinkedHashMap<>();
+    private final Set<String> accounts = new HashSet<>();
     private boolean isEnded;
 
     /** A document, whose first field is its kind, or the balances of an account in a period. */
@@ -57,6 +60,11 @@ final class BankSections implements Closeable {
         return header;
     }
 
+    /** The accounts that are named outside of sections. */
+    Set<String> accounts() {
+        return accounts;
+    }
+
     Optional<Section> next() throws IOException {
         for (String line = lines.next(); !line.isEmpty(); line = lines.next()) {
             String name = nameIn(line);
@@ -72,6 +80,9 @@ final class BankSections implements Closeable {
                     && line.length() < 1_000
                     && FIELD.matcher(line).matches()) {
                 header.putIfAbsent(name, value);
+                if (name.equals("РасчСчет") && accounts.size() < MAX_LINES) {
+                    accounts.add(value);
+                }
             }
         }
         if (!isEnded) {

@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ public final class BankStatement {
     private final Map<String, String> header = new LinkedHashMap<>();
     private final Map<String, List<Section>> accounts = new LinkedHashMap<>();
     private final Map<String, BigDecimal> sums = new HashMap<>();
+    private final Set<String> own = new HashSet<>();
     private boolean isSummed = true;
 
     /**
@@ -46,18 +48,26 @@ public final class BankStatement {
      */
     public record Turnover(long line, String label, BigDecimal stated, Optional<BigDecimal> ofDocuments) {}
 
+    private record Direction(boolean isPaid, boolean isReceived) {}
+
     private BankStatement() {}
 
     /** Reads an entry twice, since an account may follow its documents. */
     public static BankStatement of(Container container, int entry) throws IOException {
-        BankStatement statement = new BankStatement();
-        try (BankSections sections = new BankSections(container, entry)) {
-            statement.readAccounts(sections);
-        }
+        BankStatement statement = ofAccounts(container, entry);
         try (BankSections sections = new BankSections(container, entry)) {
             for (Optional<Section> next = sections.next(); next.isPresent(); next = sections.next()) {
                 next.filter(Section::isDocument).ifPresent(statement::add);
             }
+        }
+        return statement;
+    }
+
+    /** Without the sums of the documents. */
+    static BankStatement ofAccounts(Container container, int entry) throws IOException {
+        BankStatement statement = new BankStatement();
+        try (BankSections sections = new BankSections(container, entry)) {
+            statement.readAccounts(sections);
         }
         return statement;
     }
@@ -81,6 +91,7 @@ public final class BankStatement {
             accounts.computeIfAbsent(section.get(NUMBER), any -> new ArrayList<>())
                     .add(section);
         }
+        own.addAll(accounts.isEmpty() ? sections.accounts() : accounts.keySet());
         header.putAll(sections.header());
         accounts.replaceAll((number, all) -> outermost(all));
     }
@@ -109,16 +120,34 @@ public final class BankStatement {
     }
 
     /** The accounts show the direction. Between two own accounts, or without any, the date of the booking does. */
-    private void add(Section document) {
+    private Direction direction(Section document) {
         boolean isPaid = isOwn(document, "Плательщик");
         boolean isReceived = isOwn(document, "Получатель");
         boolean isDebited = !document.get("ДатаСписано").isEmpty();
         boolean isCredited = !document.get("ДатаПоступило").isEmpty();
-        if (isPaid == isReceived && isDebited != isCredited) {
-            isPaid = isDebited;
-            isReceived = isCredited;
+        return isPaid == isReceived && isDebited != isCredited
+                ? new Direction(isDebited, isCredited)
+                : new Direction(isPaid, isReceived);
+    }
+
+    /** What a document adds to the own accounts, spelt as its amount is; empty if it shows no direction. */
+    String signed(Section document) {
+        Direction direction = direction(document);
+        String amount = document.get(BankFormat.AMOUNT);
+        if (direction.isPaid() == direction.isReceived()) {
+            return direction.isPaid() ? "0" : "";
         }
-        Optional<BigDecimal> amount = amount(document.get("Сумма"));
+        if (direction.isReceived() || amount.isEmpty()) {
+            return amount;
+        }
+        return amount.startsWith("-") ? amount.substring(1) : "-" + amount;
+    }
+
+    private void add(Section document) {
+        Direction direction = direction(document);
+        boolean isPaid = direction.isPaid();
+        boolean isReceived = direction.isReceived();
+        Optional<BigDecimal> amount = amount(document.get(BankFormat.AMOUNT));
         isSummed &= amount.isPresent() && (isPaid || isReceived);
         if (amount.isPresent()) {
             sums.merge(PAID, isPaid ? amount.get() : BigDecimal.ZERO, BigDecimal::add);
@@ -128,7 +157,7 @@ public final class BankStatement {
 
     private boolean isOwn(Section document, String party) {
         return Stream.of(document.get(party + "Счет"), document.get(party + NUMBER))
-                .anyMatch(number -> !number.isEmpty() && accounts.containsKey(number));
+                .anyMatch(number -> !number.isEmpty() && own.contains(number));
     }
 
     private static Optional<BigDecimal> amount(String text) {
