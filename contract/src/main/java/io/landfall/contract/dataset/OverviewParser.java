@@ -65,7 +65,8 @@ final class OverviewParser {
                         list(at.appendProperty("by"), this::category),
                         list(at.appendProperty("lines"), document::text),
                         list(at.appendProperty("last"), document::text),
-                        list(at.appendProperty("unsummed"), document::text)));
+                        list(at.appendProperty("unsummed"), document::text),
+                        document.at(at).path("months").asInt(1)));
     }
 
     private Stream<String> sums(List<String> others, boolean isSnapshots) {

@@ -94,7 +94,10 @@ final class DatasetEdits {
             if (before.has("by")
                     && !before.path("by").equals(form.path("by"))
                     && before.path("lines").equals(form.path("lines"))) {
-                form.retain("by");
+                form.retain("by", "months");
+            }
+            if (before.has("months") && !form.has("months")) {
+                form.set("months", before.path("months"));
             }
         }
         editor.setProperty(root, FixedForm.PROPERTY, edit.isUnset() ? "" : value);

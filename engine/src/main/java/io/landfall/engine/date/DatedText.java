@@ -13,6 +13,7 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
 final class DatedText {
     private static final int MAX_LENGTH = 4_000;
     private static final int MAX_CHOICES = 3;
-    private static final Pattern RANGE =
+    static final Pattern RANGE =
             Pattern.compile("(?: ?г(?:ода|\\.)?)?[ _]*(?:[-–—_]+|\\.\\.|-?to-?|through|until|по|до)[ _«\"]*");
 
     /** Stands before the day on which a document was made. */
@@ -99,6 +100,20 @@ final class DatedText {
                     List.of(new Choice("printed", Message.of("date.printed-is-date")), Decisions.refusal())));
         }
         return date;
+    }
+
+    /** The length of its most exact period, in months; empty if it names only days. */
+    Optional<Integer> months() {
+        if (!hasDate()) {
+            return Optional.empty();
+        }
+        return IntStream.range(0, found.size())
+                .filter(i -> i + 1 == found.size() || !isRange(found.get(i), found.get(i + 1)))
+                .mapToObj(i -> i > 0 && isRange(found.get(i - 1), found.get(i))
+                        ? Optional.of(FormPeriods.between(found.get(i - 1), found.get(i)))
+                        : FormPeriods.endingWith(found.get(i), text))
+                .flatMap(Optional::stream)
+                .min(Integer::compare);
     }
 
     /** Whether the title says that the document was printed or exported on one of the dates found. */

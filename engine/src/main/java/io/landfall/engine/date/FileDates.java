@@ -94,9 +94,14 @@ public final class FileDates {
         Decisions decisions = new Decisions(answers, Decisions.Asker.WAIT);
         List<LocalDateTime> dates = TitleDates.pinned(contract, found.layout());
         if (dates.isEmpty()) {
-            dates = dates(
-                    texts(source, contract.senders().withinFolder(path), found.layout(), found.parameters()),
-                    decisions);
+            List<DatedText> texts =
+                    texts(source, contract.senders().withinFolder(path), found.layout(), found.parameters());
+            dates = dates(texts, decisions);
+            if (contract.series().flatMap(SeriesRules::dateColumn).equals(contract.overview().time())) {
+                for (DatedText text : texts) {
+                    FormPeriods.check(text, contract, decisions);
+                }
+            }
         }
         Map<String, String> parameters = new HashMap<>(found.parameters());
         parameters.put(parameter(source), Collections.max(dates).toString());
@@ -160,8 +165,9 @@ public final class FileDates {
      *
      * @param value empty if it is ambiguous
      * @param isBareYear whether it may as well be any number
+     * @param months the length of the period, if it is one
      */
-    public record Offered(Optional<LocalDateTime> value, boolean isBareYear) {}
+    public record Offered(Optional<LocalDateTime> value, boolean isBareYear, Optional<Integer> months) {}
 
     /** The date that a file has in a place; of several sheets the latest, if each has one. */
     public static Optional<Offered> offered(
@@ -171,7 +177,7 @@ public final class FileDates {
                 : texts(source, path, Optional.empty(), titles);
         return !texts.isEmpty() && texts.stream().allMatch(DatedText::hasDate)
                 ? Optional.of(
-                        new Offered(unasked(texts, Map.of()), texts.stream().anyMatch(DatedText::isBareYear)))
+                        new Offered(unasked(texts, Map.of()), texts.stream().anyMatch(DatedText::isBareYear), texts.get(0).months()))
                 : Optional.empty();
     }
 

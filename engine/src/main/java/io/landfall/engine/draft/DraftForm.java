@@ -1,5 +1,6 @@
 package io.landfall.engine.draft;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
@@ -12,9 +13,11 @@ import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.total.UnitTotals;
+import io.landfall.engine.date.FormPeriods;
 import io.landfall.engine.draft.TitleEdits.Role;
 import io.landfall.engine.layout.form.FormLines;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.title.SimilarSenders;
 import io.landfall.engine.layout.title.Title;
 import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.layout.title.TitleRoles;
@@ -24,6 +27,7 @@ import io.landfall.engine.value.Vocabulary.Meaning;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -161,6 +165,10 @@ final class DraftForm {
         List<Guess> periods = common(title -> TitleRoles.period(title).stream().toList(), true);
         if (!periods.isEmpty()) {
             add(periods.get(0), Role.DATE);
+            addLength(titles.stream()
+                    .flatMap(title -> title.find(periods.get(0).place(), true).stream())
+                    .flatMap(text -> FormPeriods.months(text).stream())
+                    .toList());
             return;
         }
         Stream.of(DateSource.SHEET, DateSource.FILE, DateSource.FOLDER)
@@ -173,7 +181,37 @@ final class DraftForm {
                             "kind", "additions", "date", source.name().toLowerCase(Locale.ROOT), "dateColumn", name));
                     Edits.apply(
                             List.of(Edit.of("", Attribute.SERIES, series), Edit.of("", Attribute.MONTH, name)), editor);
+                    addLength(files.stream()
+                            .flatMap(file -> file.sample().date(source).stream())
+                            .flatMap(date -> date.months().stream())
+                            .toList());
                 });
+    }
+
+    /** The length that most periods have, or else the shortest, so that the others ask. */
+    private void addLength(List<Integer> lengths) {
+        int months = commonFirst(lengths.stream().sorted().toList()).findFirst().orElse(1);
+        if (months != 1 && new Attributes(editor.document()).of(Attribute.FIXED_FORM).to() instanceof ObjectNode form) {
+            Edits.apply(List.of(Edit.of("", Attribute.FIXED_FORM, form.put("months", months))), editor);
+        }
+    }
+
+    private static <T> Stream<T> commonFirst(List<T> all) {
+        return all.stream().distinct().sorted(Comparator.comparingInt(one -> -Collections.frequency(all, one)));
+    }
+
+    /** Of names that resemble each other only the most common one, so that the others ask. */
+    private List<String> senders(Guess guess) {
+        List<String> all = titles.stream()
+                .flatMap(title -> title.find(guess.place(), false).stream())
+                .toList();
+        List<String> names = new ArrayList<>();
+        for (String name : commonFirst(all).limit(MAX_SENDERS).toList()) {
+            if (names.stream().noneMatch(known -> SimilarSenders.resemble(name, known))) {
+                names.add(name);
+            }
+        }
+        return names.stream().sorted().toList();
     }
 
     /** The guesses of the first titles that most titles follow. */
@@ -205,7 +243,7 @@ final class DraftForm {
                         new Attributes(editor.document()),
                         guess.place(),
                         guess.label(),
-                        values(guess, role == Role.DATE),
+                        role == Role.DATE ? values(guess, true) : senders(guess),
                         role),
                 editor);
     }

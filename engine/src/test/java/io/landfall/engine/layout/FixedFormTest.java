@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.preset.NewProperties;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.draft.ContractDraft;
 import java.io.IOException;
 import java.util.List;
@@ -92,6 +93,58 @@ class FixedFormTest {
                         .text()
                         .english())
                 .contains(words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Q1 2025",
+                "January–March 2025",
+                "quarter ended 31 March 2025",
+                "2025 Jan-Mar",
+                "November 2024 to January 2025",
+                "3 месяца 2025",
+                "01.01.2025 - 31.03.2025",
+                "01.01-31.03.2025",
+                "с 1 января по 31 марта 2025"
+            })
+    void asksAboutAQuarterAmongMonths(String period) throws IOException {
+        Question question = Reading.question(draft(TITLE + TABLE).contract(), TITLE.replace("May 2025", period) + TABLE);
+
+        assertThat(question.text().english()).contains("3-month form among 1-month forms");
+        assertThat(question.choices().get(0).value()).isEqualTo(Question.REFUSE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "May 2025, 01.02.2025 - 28.02.2025",
+        "May 2025, 30.06.2025",
+        "Q1 2025, April-June 2025",
+        "05.05.2025 - 11.05.2025, 26.05.2025 - 01.06.2025"
+    })
+    void readsAPeriodOfTheDraftedLength(String first, String next) throws IOException {
+        DatasetContract contract = draft(TITLE.replace("May 2025", first) + TABLE).contract();
+
+        assertThat(Reading.of(contract, TITLE.replace("May 2025", next) + TABLE).rows())
+                .hasSize(7);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Eats, 0, East", "Eats, 1, Eats", "Far East, 0, Far East", "East Ltd, 1, East"})
+    void asksAboutASimilarSender(String written, int answer, String stored) throws IOException {
+        assertThat(Reading.answered(draft(TITLE + TABLE).contract(), TITLE.replace("East", written) + TABLE, answer)
+                        .rows())
+                .contains("Fuel|20|EUR|412|1999|" + stored + "|2025-05-31");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Harbour, Harbuor, 1", "School 11, School 12, 2", "North Yard, South Yard, 2", "Yard A, Yard B, 2"})
+    void draftsOneOfTwoSimilarSenders(String one, String other, int senders) throws IOException {
+        ContractDraft draft = Reading.draft(
+                Reading.file("1.csv", Reading.utf8(TITLE.replace("East", one) + TABLE)),
+                Reading.file("2.csv", Reading.utf8(TITLE.replace("East", other) + TABLE)));
+
+        assertThat(draft.contract().senders().names()).hasSize(senders);
     }
 
     @Test

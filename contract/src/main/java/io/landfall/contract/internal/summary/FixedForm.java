@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
  * @param lines in their order; empty until a file shows them
  * @param last the lines that are not added over time, such as a headcount
  * @param unsummed the lines that are never added, such as a share
+ * @param months the length of the period of one form; 0 for less than a month
  */
-public record FixedForm(List<String> by, List<String> lines, List<String> last, List<String> unsummed) {
+public record FixedForm(List<String> by, List<String> lines, List<String> last, List<String> unsummed, int months) {
     public static final String PROPERTY = "landfall.fixedForm";
 
     private static final Pattern TOKEN = Pattern.compile("\\d+|[\\p{L}\\p{Sc}%<>]+");

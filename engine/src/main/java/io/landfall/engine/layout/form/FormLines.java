@@ -28,8 +28,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -97,11 +99,15 @@ public final class FormLines {
         return Edit.of(
                 "",
                 Attribute.FIXED_FORM,
-                new FixedForm(
+                new TreeMap<>(Map.of(
+                        "by",
                         by,
+                        "lines",
                         lines,
+                        "last",
                         lines.stream().filter(isLevel.and(isRatio.negate())).toList(),
-                        lines.stream().filter(isRatio).toList()));
+                        "unsummed",
+                        lines.stream().filter(isRatio).toList())));
     }
 
     /**

@@ -15,6 +15,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.sender.Sender;
+import io.landfall.engine.date.FormPeriods;
 import io.landfall.engine.date.TitleDates;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
@@ -95,6 +96,9 @@ public final class TitleColumns {
             return Optional.empty();
         }
         if (isDate) {
+            if (terms.contract().overview().time().equals(Optional.of(column.name()))) {
+                FormPeriods.check(String.join("\n", found), terms.contract(), terms.decisions());
+            }
             return Optional.of(
                     TitleDates.of(String.join("\n", found), terms.decisions()).toString());
         }
@@ -103,7 +107,10 @@ public final class TitleColumns {
                     REASON,
                     Message.of("title.several").with("column", column.title()).with("values", Decisions.listed(found)));
         }
-        return Optional.of(found.get(0));
+        String text = found.get(0);
+        boolean isUnknownSender = ofSender(terms.contract()).equals(Optional.of(column.name()))
+                && listed(terms.contract(), text).isEmpty();
+        return Optional.of(isUnknownSender ? SimilarSenders.meant(text, terms) : text);
     }
 
     private static boolean isNeeded(DatasetContract contract, Column column) {

@@ -1,0 +1,104 @@
+package io.landfall.engine.date;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.source.UnreadableFileException;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The lengths of periods. Only the last day of a fixed form is stored, so all forms of a dataset need one length. */
+public final class FormPeriods {
+    private static final String MONTH = "(?<!\\p{L})(" + String.join("|", Vocabulary.monthNames()) + ")\\.?";
+
+    /** The beginning of a range that has its year only at the end: "January –", "January 1 to", "01.01 –". */
+    private static final Pattern FROM = Pattern.compile("(?:" + MONTH
+            + "(?: \\d\\d?)?|(?<![\\d.])\\d\\d?\\.(0[1-9]|1[0-2])\\.?)" + DatedText.RANGE.pattern() + "$");
+
+    private static final Pattern BEHIND_YEAR = Pattern.compile(MONTH + " ?[-–] ?\\p{L}");
+    private static final Pattern COUNTED = Pattern.compile("months|мес");
+    private static final Pattern ENDED = Pattern.compile("(quarter|three months|3 months) end(?:ed|ing)(?: on)? $");
+
+    private FormPeriods() {}
+
+    /** The months of the period in a title: 0 if it is shorter than one, and empty for a single day. */
+    public static Optional<Integer> months(String title) {
+        return new DatedText(DateSource.TITLE, title).months();
+    }
+
+    /** A month may lack some days off. Where day and month can be swapped, the shortest reading counts. */
+    static int between(DateInText from, DateInText to) {
+        long days = from.meanings().keySet().stream()
+                .filter(to.meanings()::containsKey)
+                .map(order -> ChronoUnit.DAYS.between(
+                        from.in(order).value(), to.in(order).value()))
+                .filter(count -> count >= 0)
+                .min(Long::compare)
+                .orElseGet(() -> ChronoUnit.DAYS.between(from.value(), to.value()));
+        return from.months() + (int) ((days + 10) / 30);
+    }
+
+    static Optional<Integer> endingWith(DateInText date, String text) {
+        if (ENDED.matcher(text.substring(0, date.start())).find()) {
+            return Optional.of(3);
+        }
+        int last = date.value().getMonthValue();
+        String own = text.substring(date.start(), date.end());
+        Matcher from = FROM.matcher(text.substring(0, date.start()));
+        Matcher within = BEHIND_YEAR.matcher(own);
+        int first;
+        if (COUNTED.matcher(own).find()) {
+            first = 1;
+        } else if (within.find()) {
+            first = Vocabulary.month(within.group(1));
+        } else if (from.find()) {
+            first = from.group(1) == null ? Integer.parseInt(from.group(2)) : Vocabulary.month(from.group(1));
+        } else {
+            return Optional.of(date.months()).filter(months -> months > 0);
+        }
+        // Days of one month or of two neighbours may be a week.
+        return Optional.of(Math.floorMod(last - first, 12) + 1)
+                .filter(months -> date.months() > 0
+                        || months > 2
+                        || (months == 2 && date.value().plusDays(1).getDayOfMonth() == 1));
+    }
+
+    /** Asks about a title whose period has another length than the contract's form, if figures are added over time. */
+    public static void check(String title, DatasetContract contract, Decisions decisions)
+            throws UnreadableFileException {
+        check(new DatedText(DateSource.TITLE, title), contract, decisions);
+    }
+
+    static void check(DatedText text, DatasetContract contract, Decisions decisions) throws UnreadableFileException {
+        TotalRules rules = TotalRules.of(contract);
+        Optional<FixedForm> form = rules.form();
+        if (form.isEmpty() || rules.measures().stream().allMatch(rules::takesLast)) {
+            return;
+        }
+        int usual = form.get().months();
+        int months = text.months().orElse(usual);
+        if (months != usual) {
+            decisions.decide(new Question(
+                    Question.Kind.SECOND_TABLE,
+                    "period",
+                    Decisions.scope(List.of(months + "/" + usual)),
+                    Message.of("title.other-length")
+                            .with("months", shown(months))
+                            .with("usual", shown(usual)),
+                    List.of(Decisions.refusal(), new Choice(Decisions.KEEP, Message.of("look.as-it-is")))));
+        }
+    }
+
+    private static String shown(int months) {
+        return months == 0 ? "<1" : String.valueOf(months);
+    }
+}
