@@ -57,7 +57,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(57)
+                .hasSize(60)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 

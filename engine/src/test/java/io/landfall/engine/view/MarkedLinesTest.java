@@ -81,7 +81,11 @@ class MarkedLinesTest {
                         "NO_DATA 3",
                         "item,n/fig,12/w tym dried,3/nut,31/oat,5/w tym rolled,2/rye,8",
                         "item,n/tea,9/w tym green,4/w box,2",
-                        "tea|9/w box|2"),
+                        "tea|9/w box|2"));
+    }
+
+    static Stream<Arguments> moreTables() {
+        return Stream.of(
                 Arguments.of(
                         "rows with one status",
                         "NO_DATA 3 6",
@@ -166,7 +170,7 @@ class MarkedLinesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("tables")
+    @MethodSource({"tables", "moreTables"})
     void theNextTextIsReadWithoutAQuestion(String name, String marks, String first, String next, String rows)
             throws IOException {
         Marked marked = Marked.proposal(text(first), pointings(marks));
@@ -178,7 +182,7 @@ class MarkedLinesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("tables")
+    @MethodSource({"tables", "moreTables"})
     void theNextWorkbookIsReadWithoutAQuestion(String name, String marks, String first, String next, String rows)
             throws IOException {
         Marked marked = Marked.proposal(workbook(first), pointings(marks));
