@@ -52,6 +52,9 @@ class TitleCellsTest {
             Stock of East for May 2025     | 1 | 0 | DATE   | Stock of West for June 2025      | 2025-06-30
             Период: май 2025               | 1 | 0 | DATE   | От 03.07.2025/Период;июнь;2025   | 2025-06-30
             Stock/May 2025                 | 2 | 0 | DATE   | Q3 2025                          | 2025-09-30
+            Period: May 2025               | 1 | 0 | DATE   | Period: first quarter of 2025    | 2025-03-31
+            Период: май 2025               | 1 | 0 | DATE   | Период: третий квартал 2025      | 2025-09-30
+            Период: май 2025               | 1 | 0 | DATE   | Период: первое полугодие 2025    | 2025-06-30
             С 01.05.2025 по 31.05.2025     | 1 | 0 | DATE   | С 01.06.2025 по 30.06.2025       | 2025-06-30
             """)
     void findsTheCellInAnotherFile(String title, int line, int field, Role role, String next, String value)
