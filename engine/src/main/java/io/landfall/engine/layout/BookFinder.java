@@ -57,7 +57,7 @@ public final class BookFinder {
     /** A layout for each sheet that is read; there is at least one. */
     public List<Table> tables(int entry, Book book) throws IOException {
         SheetChoice choice = new SheetChoice(contract, decisions);
-        List<Sheet> sheets = inOneUnit(choice.of(book));
+        List<Sheet> sheets = ofOneKind(choice.of(book));
         Map<Sheet, Table> tables = new LinkedHashMap<>();
         RepeatedSheets repeated = new RepeatedSheets();
         for (Sheet sheet : sheets) {
@@ -90,16 +90,18 @@ public final class BookFinder {
                 .toList();
     }
 
-    /** Asks about each sheet whose title names another unit than that of the contract, or else of the first sheet. */
-    private List<Sheet> inOneUnit(List<Sheet> sheets) throws IOException {
+    /** Asks about each sheet whose title names another subject, or another unit than that of the contract, or else of the first sheet. */
+    private List<Sheet> ofOneKind(List<Sheet> sheets) throws IOException {
         if (sheets.size() == 1) {
             return sheets;
         }
         Map<Sheet, TitleUnit> units = new LinkedHashMap<>();
+        Map<Sheet, Frame> frames = new LinkedHashMap<>();
         for (Sheet sheet : sheets) {
-            names.findHeader(SheetHead.of(sheet, contract).frame().rows())
-                    .flatMap(TitleUnit::above)
-                    .ifPresent(unit -> units.put(sheet, unit));
+            names.findHeader(SheetHead.of(sheet, contract).frame().rows()).ifPresent(frame -> {
+                TitleUnit.above(frame).ifPresent(unit -> units.put(sheet, unit));
+                frames.put(sheet, new Frame(frame.titles(), frame.header(), List.of(), frame.names(), List.of()));
+            });
         }
         Optional<TitleUnit> usual = TitleUnit.declared(contract)
                 .filter(declared -> !units.values().stream().allMatch(declared::differsFrom))
@@ -115,6 +117,8 @@ public final class BookFinder {
                 kept.remove(each.getKey());
             }
         }
+        frames.keySet().removeIf(sheet -> units.containsKey(sheet) && units.get(sheet).differsFrom(usual.orElseThrow()));
+        kept.removeAll(SheetSubjects.unwanted(frames, Doubts.of(terms)));
         return kept;
     }
 

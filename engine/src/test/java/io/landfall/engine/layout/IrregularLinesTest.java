@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class IrregularLinesTest {
@@ -122,5 +123,54 @@ class IrregularLinesTest {
                 + ("2025-03-01" + ",2.5".repeat(11) + "\n").repeat(9);
 
         assertThat(draft(text).columns()).extracting(Column::source).startsWith("day", "a", "b");
+    }
+
+    @Test
+    void rejectsShortLinesThatLostTheirFirstFields() throws IOException {
+        String text = ";step;u;i;r\n" + ";1;0.5;2.5;4.5\n".repeat(6);
+
+        Reading read = Reading.of(draft(text), text + "2 0.6;3;4.1\n3 0.7;5;4.2\n");
+        assertThat(read.rows()).hasSize(6);
+        assertThat(read.rejected()).isEqualTo(2);
+        assertThat(Reading.of(draft(text), text + ";2;0.6\n;3;0.7\n").rows()).hasSize(8);
+    }
+
+    @Test
+    void numbersBesideAnEmptyCornerAreLikelyNames() throws IOException {
+        String text = ",340.5\n0.1,7.25\n0.2,7.5\n0.3,6.75\n0.4,6.5\n";
+
+        assertThat(Reading.answered(draft(text), text, 0).rows()).hasSize(4);
+    }
+
+    @Test
+    void asksAboutASmallTotalThatHasOnlyItsLabel() throws IOException {
+        String text = "shop,town,item,kind,n\nmill,Ely,oats,dry,41\nquay,Rye,salt,fine,7\nfarm,Ayr,figs,ripe,19\n";
+
+        assertThat(Reading.question(draft(text), text + "Orders total,,,,2\n").text().english())
+                .contains("Orders total", "67");
+    }
+
+    private static byte[] yearbook(String title) throws IOException {
+        return new WrittenBook()
+                .sheet("Table 1")
+                .row("1. Births")
+                .row("town", "2021", "2022", "2023")
+                .row("Ely", 41, 17, 33)
+                .row("Rye", 12, 29, 18)
+                .sheet("Table 2")
+                .row(title)
+                .row("town", "2021", "2022", "2023")
+                .row("Ayr", 7, 15, 9)
+                .row("Wye", 22, 3, 14)
+                .xlsx();
+    }
+
+    @Test
+    void asksAboutANumberedSheetWithAnotherSubject() throws IOException {
+        DatasetContract contract = Reading.draft(Reading.file("a.xlsx", yearbook("2. Births"))).contract();
+
+        assertThat(Reading.of(contract, yearbook("2. Births"), Map.of()).rows()).hasSize(4);
+        assertThat(Reading.answered(contract, yearbook("2. Weddings"), 0).rows()).hasSize(4);
+        assertThat(Reading.answered(contract, yearbook("2. Weddings"), 1).rows()).hasSize(2);
     }
 }

@@ -16,6 +16,15 @@ class PartLinesTest {
             "series: additions");
 
     @ParameterizedTest
+    @ValueSource(strings = {"  of which green,12,990\n  black,4,310", "  of which green,8,900\n  black,8,870"})
+    void recommendsKeepingAverages(String parts) throws IOException {
+        String text = "name,price,amount\nsalt,3,51\ntea,9,918\n" + parts + "\nfig,4,44\n";
+
+        assertThat(Reading.answered(GOODS, text, 0).rows()).hasSize(5);
+        assertThat(Reading.answered(GOODS, text, 1).rows()).hasSize(3);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "  of which green,12,240\n  black,11,110",

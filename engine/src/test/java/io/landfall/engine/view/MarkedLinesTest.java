@@ -215,4 +215,15 @@ class MarkedLinesTest {
         assertThat(question.kind()).isEqualTo(Question.Kind.TOTAL);
         assertThat(question.text().english()).contains("COAST", "19", "11");
     }
+
+    @Test
+    void asksWhichOfSeveralGapsIsTheMarkedEnd() throws IOException {
+        DatasetContract contract = Marked.proposal(text("item,n/fig,5/nut,7//rate,20/days,31"), at(Kind.LAST_ROW, 3))
+                .contract();
+        String next = "item,n\nfig,6\nnut,8\n\noat,3\n\nrate,20\ndays,30\n";
+
+        assertThat(Reading.question(contract, next).text().english()).contains("line 5", "oat");
+        assertThat(Reading.answered(contract, next, 1).rows()).containsExactly("fig|6", "nut|8");
+        assertThat(Reading.answered(contract, next, 2).rows()).containsExactly("fig|6", "nut|8", "oat|3");
+    }
 }

@@ -130,7 +130,7 @@ public final class DeclaredHead {
     /** The frame itself, unless the draft left open whether there is a header, and the answer is no. */
     public Frame confirmed(Frame frame, List<Row> rows) throws UnreadableFileException {
         return isOpen(Question.Kind.HEADER)
-                        && GuessedHeader.find(rows, decisions).header().isEmpty()
+                        && GuessedHeader.findUnsettled(rows, decisions).header().isEmpty()
                 ? inOrder(Frame.of(rows, frame.titles().size(), frame.titles().size()))
                 : frame;
     }

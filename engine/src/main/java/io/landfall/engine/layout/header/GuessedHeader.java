@@ -129,6 +129,29 @@ public final class GuessedHeader {
         return false;
     }
 
+    /** Like {@link #find}, where no contract has settled whether there is a header. */
+    static Frame findUnsettled(List<Row> rows, Decisions decisions) throws UnreadableFileException {
+        Frame frame = find(rows, decisions);
+        if (!frame.header().isEmpty()) {
+            return frame;
+        }
+        GuessedHeader guess = new GuessedHeader(rows, decisions);
+        int top = frame.titles().size();
+        return guess.hasEmptyCorner(top) && !NumberedHeader.isPossible(rows, top, guess.shape) && guess.asks(top, true)
+                ? Frame.of(rows, top, top + 1)
+                : frame;
+    }
+
+    /** Whether a table of values begins with the only row that lacks its first one. */
+    private boolean hasEmptyCorner(int at) {
+        return rows.size() - at > 3
+                && shape.width() > 1
+                && shape.kinds().stream().allMatch(CellKind::isTyped)
+                && rows.get(at).isBlank(0)
+                && rows.get(at).filled() == shape.width() - 1
+                && rows.stream().skip(at + 1L).noneMatch(row -> row.isBlank(0));
+    }
+
     /** Such as the number of observations of each series, with its label above the times. */
     private boolean describesColumns(Row row) {
         return shape.kinds().get(0) == CellKind.TIME

@@ -39,6 +39,9 @@ public final class MarkedRows {
     private final Set<Mark.Kind> found = new HashSet<>();
     private long start;
 
+    /** No line up to this one is the end. */
+    private long passed;
+
     private record Rule(Mark mark, Predicate<BodyLine> test) {}
 
     private MarkedRows(Frame frame, List<Mark> marks) {
@@ -60,20 +63,30 @@ public final class MarkedRows {
             decisions.keep(question -> question.kind() == Question.Kind.SECOND_TABLE
                     && question.subject().matches("|block|names"));
         }
-        return of(body, frame, decisions.marks());
+        MarkedRows rows = started(body, frame, decisions.marks());
+        rows.passed = MarkedGap.passed(body, frame, rows.start, decisions);
+        return rows.read(body);
     }
 
     /** Reads the body, if there are marks of lines. */
     public static MarkedRows of(Grid body, Frame frame, List<Mark> marks) throws IOException {
+        return started(body, frame, marks).read(body);
+    }
+
+    private static MarkedRows started(Grid body, Frame frame, List<Mark> marks) throws IOException {
         MarkedRows rows = new MarkedRows(frame, marks);
         if (!Mark.Kind.ROWS_AFTER.among(marks).isEmpty()) {
             BodyLine.read(body, rows::findStart);
         }
-        if (!rows.rules.isEmpty()) {
-            rows.takeTitle();
-            BodyLine.read(body, rows::take);
-        }
         return rows;
+    }
+
+    private MarkedRows read(Grid body) throws IOException {
+        if (!rules.isEmpty()) {
+            takeTitle();
+            BodyLine.read(body, this::take);
+        }
+        return this;
     }
 
     /** The frame without the lines that marks leave out, which would blur what its rows look like. No marked line is a row of units. */
@@ -152,7 +165,7 @@ public final class MarkedRows {
                 .map(Rule::mark)
                 .findFirst();
         Mark.Kind kind = mark.map(Mark::mark).orElse(Mark.Kind.DATA);
-        boolean isEnd = isFirst(Mark.Kind.ROWS_BEFORE, line);
+        boolean isEnd = line.number() > passed && isFirst(Mark.Kind.ROWS_BEFORE, line);
         if (kind == Mark.Kind.SUBTOTAL) {
             leftOut.put(line.number(), Kind.SUBTOTAL);
             summing.put(line.number(), mark.orElseThrow());

@@ -17,6 +17,10 @@ public final class RowLengths {
     private final int required;
     private final Map<Integer, Long> shorter = new HashMap<>();
     private final CutValue end = new CutValue();
+    private final boolean hasMargin;
+    private boolean fullRowsFillMargin;
+    private boolean shortRowsFillMargin;
+    private boolean hasFullRows;
     private long rows;
     private long trailing;
     private long emptyEnds;
@@ -25,6 +29,7 @@ public final class RowLengths {
 
     public RowLengths(Frame frame, RowShape shape, int[] columnOfField, List<Column> columns) {
         this.shape = shape;
+        this.hasMargin = !frame.header().isEmpty() && frame.names().indexOf("") == 0;
         int lastNamed = 0;
         int lastRequired = 1;
         for (int field = 0; field < columnOfField.length; field++) {
@@ -43,6 +48,11 @@ public final class RowLengths {
     public void add(Row row) {
         rows++;
         last = row;
+        if (hasMargin && !row.isOfSheet()) {
+            hasFullRows |= row.size() >= named;
+            fullRowsFillMargin |= row.size() >= named && !row.isBlank(0);
+            shortRowsFillMargin |= row.size() < named && !row.isBlank(0) && shape.fit(row).isData();
+        }
         if (!row.isOfSheet() && row.size() > 0) {
             end.add(row.text(row.size() - 1));
         }
@@ -60,6 +70,11 @@ public final class RowLengths {
      */
     private boolean areShifted() {
         return 2 * (emptyEnds - blankEnds) > rows - trailing && 2 * blankEnds < trailing;
+    }
+
+    /** If the header and all full rows begin with a delimiter, a short row without it has lost fields at its start. */
+    private boolean lackFirstFields() {
+        return hasFullRows && shortRowsFillMargin && !fullRowsFillMargin;
     }
 
     /**
@@ -81,7 +96,7 @@ public final class RowLengths {
         long count = shorter.values().stream().mapToLong(Long::longValue).sum()
                 - (isCut && shorter.containsKey(last.size()) ? 1 : 0);
         // Release 1.0 rightly rejected a few short lines among lines that spell out their empty fields.
-        boolean isHabit = count >= 2 && (!decisions.neverWaits() || (emptyEnds == 0 && 20 * count >= rows));
+        boolean isHabit = count >= 2 && !(isLenient && lackFirstFields()) && (!decisions.neverWaits() || (emptyEnds == 0 && 20 * count >= rows));
         if (isHabit) {
             decisions.note(Message.of("reading.short-lines").with("count", count));
         }

@@ -168,7 +168,7 @@ public final class Totals {
                                                 .get(Math.min(field, sums.length - 1))
                                                 .isTyped()
                                         || isLarge(numbers)));
-        isClaimed |= row.hasSum();
+        isClaimed |= row.hasSum() || isOnlyLabel(row, field);
         if (sampled || rows == 0) {
             return takeUnchecked(row, isClaimed || (sampled && field < 0 && identified == 0));
         }
@@ -194,6 +194,11 @@ public final class Totals {
             }
         }
         return isClaimed ? settle(row, nearest(numbers)) : isSure && !decisions.neverWaits() && noteKept(row);
+    }
+
+    /** Whether a row begins with what may be the label of a total, and lacks the three or more texts of the others. */
+    private boolean isOnlyLabel(Row row, int field) {
+        return mayReorder && field == 0 && shape.identifying().size() > 3 && identified(row, shape, field) == 0;
     }
 
     /** A single number in a merged cell stands in the first of its columns, but may be the sum of any. */

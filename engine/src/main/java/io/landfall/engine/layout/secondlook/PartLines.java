@@ -5,6 +5,7 @@ import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ import java.util.stream.IntStream;
 final class PartLines {
     /** A breakdown that misses its head by less has a wrong sum, and lacks no part. */
     private static final double TOLERANCE = 0.01;
+
+    /** Several amounts are rarely each so much of their item. */
+    private static final double CLOSE = 0.75;
 
     private static final List<String> BEGINNINGS = Vocabulary.of(Meaning.PART).stream()
             .filter(words -> !words.isEmpty())
@@ -50,8 +54,12 @@ final class PartLines {
         }
     }
 
+    /** The parts of a table, and whether they are rather averages or indexes, which no item includes. */
+    record Found(List<Line> lines, boolean areRates) {}
+
     /** The parts among lines that are in their order. */
-    List<Line> among(List<Line> lines) {
+    Found among(List<Line> lines) {
+        int votes = 0;
         List<Line> found = new ArrayList<>();
         int at = 1;
         while (at < lines.size()) {
@@ -67,11 +75,32 @@ final class PartLines {
             }
             if (end > at && areParts(item, lines.subList(at, end))) {
                 found.addAll(lines.subList(at, end));
+                votes += exceed(lines.subList(at, end), item) ? 1 : -1;
                 at = end;
             }
             at++;
         }
-        return found;
+        return new Found(found, !found.isEmpty() && votes >= 0);
+    }
+
+    /** Whether nearly each column has a larger part than the item, or several that are all close to it. */
+    private static boolean exceed(List<Line> parts, Line item) {
+        int compared = 0;
+        int larger = 0;
+        for (int column = 0; column < item.values().length; column++) {
+            int at = column;
+            double whole = item.values()[at];
+            DoubleSummaryStatistics values = parts.stream()
+                    .mapToDouble(part -> part.values()[at])
+                    .filter(Double::isFinite)
+                    .summaryStatistics();
+            if (values.getCount() > 0 && Double.isFinite(whole)) {
+                boolean areClose = values.getCount() > 1 && values.getMin() > CLOSE * whole;
+                compared++;
+                larger += whole > 0 && values.getMin() >= 0 && (values.getMax() > whole || areClose) ? 1 : 0;
+            }
+        }
+        return 4 * larger > 3 * compared;
     }
 
     private boolean isBelow(Line line, Line item) {

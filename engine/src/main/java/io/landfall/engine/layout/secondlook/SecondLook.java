@@ -133,7 +133,7 @@ public final class SecondLook {
     private boolean isDoubtful() {
         return !lines.get(0).marks().equals(lines.get(1).marks())
                 || Hierarchy.of(lines).isPresent()
-                || !parts.among(lines).isEmpty()
+                || !parts.among(lines).lines().isEmpty()
                 || !SumRows.among(lines).isEmpty();
     }
 
@@ -189,13 +189,23 @@ public final class SecondLook {
         }
     }
 
+    private void judgeParts() throws UnreadableFileException {
+        PartLines.Found found = parts.among(lines);
+        if (found.lines().isEmpty()) {
+            return;
+        }
+        Message named = Doubts.named(found.lines());
+        boolean areLeftOut = found.areRates()
+                ? doubts.leavesOutRows("rates", frame, Message.of("look.rates").with("lines", named))
+                : doubts.leavesOut("parts", frame, Message.of("look.parts").with("lines", named));
+        if (areLeftOut) {
+            leaveOut(found.lines(), LeftOut.Kind.FOOTER);
+        }
+    }
+
     private void judgeGroups() throws UnreadableFileException {
         lines.sort(Comparator.comparingLong(Line::number));
-        List<Line> included = parts.among(lines);
-        if (!included.isEmpty()
-                && doubts.leavesOut("parts", frame, Message.of("look.parts").with("lines", Doubts.named(included)))) {
-            leaveOut(included, LeftOut.Kind.FOOTER);
-        }
+        judgeParts();
         GroupLines found =
                 marked.hasGroups() ? new GroupLines(List.of(), List.of()) : GroupLines.settle(lines, frame, doubts);
         levels = Group.notation(found.groups());
