@@ -361,7 +361,8 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
                 .containsExactly("landed");
         Said up;
         try {
-            assertThatRowsOpenWithoutTheJob();
+            new PreviewsTrial(cluster)
+                    .runWithoutTheJob(entry("climate-daily", "weather-more.csv").file());
         } finally {
             up = cluster.command("up");
         }
@@ -376,35 +377,14 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
         awaitEvent("the delivery of its report", delivered(entry.file()));
     }
 
-    private static void assertThatRowsOpenWithoutTheJob() throws Exception {
-        Said down = cluster.command("down", "taskmanager"); // the supervisor would restart it
-        assertThat(down.exitCode()).as(down.toString()).isZero();
-        FileRef file = entry("climate-daily", "weather-more.csv").file();
-        String path = "climate-daily/" + file.fileId();
-        await("the rejected rows", () -> page("/rejects/" + path).contains("value=\"Atlantis;\""));
-        await(
-                "the first rows",
-                () -> page("/rows/" + path + "/" + file.generation()).contains("Seattle"));
-        assertThat(page("/rejects/" + path + "/workbook")).startsWith("PK").contains("xl/workbook.xml");
-        assertThat(cluster.system().table().find("taskmanager")).isEmpty();
-    }
-
-    private static String page(String path) throws IOException, InterruptedException {
-        return HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(cluster.system().pageAddress().resolve(path))
-                                .build(),
-                        BodyHandlers.ofString())
-                .body();
-    }
-
     @Test
     @Order(9)
     void storesRejectedRowsThatAreCorrectedOnThePage() throws Exception {
         LedgerEntry before = entry("climate-daily", "weather-more.csv");
         URI page = cluster.system().pageAddress();
         HttpClient browser = HttpClient.newHttpClient();
-        String table = page("/rejects/climate-daily/" + before.file().fileId());
+        String table = new PreviewsTrial(cluster)
+                .page("/rejects/climate-daily/" + before.file().fileId());
         assertThat(table).contains("value=\"Atlantis;\"", "data-row=\"50\"", "aria-invalid=\"true\"");
 
         String corrected = "_file,_generation,_row,location\nweather-more.csv,"
