@@ -101,7 +101,7 @@ final class Summary {
         contract.series()
                 .ifPresent(series -> terminal.say(
                         isForm ? "The files are a fixed form, so each line has its own total." : relation(series)));
-        List<String> senders = contract.senders().names();
+        List<String> senders = isForm ? table.senders() : contract.senders().names();
         if (senders.size() > 1) {
             terminal.say("The totals add up " + count(senders.size(), "sender") + ": "
                     + Terminal.plain(Phrases.first(senders, MAX_REMARKS).english()) + ".");

@@ -11,6 +11,7 @@ import java.util.Map;
  * What was written of one dataset.
  *
  * @param files how many have rows that count
+ * @param senders those of these files
  * @param months the number of rows in each; those without a date are under an empty text
  * @param rejectedFile exists only if rows are rejected
  */
@@ -18,6 +19,7 @@ record Table(
         DatasetContract contract,
         Path file,
         int files,
+        List<String> senders,
         List<JoinedColumn> columns,
         Map<String, Long> months,
         List<Figure> figures,

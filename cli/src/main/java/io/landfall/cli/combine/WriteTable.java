@@ -67,6 +67,12 @@ final class WriteTable {
                 contract,
                 file,
                 counting.size(),
+                counting.stream()
+                        .map(each -> each.version().sender())
+                        .filter(sender -> !sender.isEmpty())
+                        .distinct()
+                        .sorted()
+                        .toList(),
                 parts.columns(),
                 totals.rows(),
                 Figure.of(TotalRules.of(contract), totals.totals()),

@@ -534,6 +534,23 @@ class CombineCommandTest {
 
         assertThat(out.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
                 .contains("2 senders: East, West", "Wages 230 Fuel 800 Total 1,030 Average wage –");
+
+        form("d.csv", "Wets", "March", 150);
+        run(0, "in", "--out", "all.csv", "--contract", "sales.odcs.yaml", "--yes");
+
+        assertThat(out.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
+                .contains("2 senders: East, West.", "Wages 250 Fuel 800");
+    }
+
+    @Test
+    void theSenderOfARefusedFormIsNotCounted() throws IOException {
+        form("a.csv", "East", "March", 100);
+        form("b.csv", "West", "March", 110);
+        form("c.csv", "North", "Q1", 130);
+
+        run(3, "in", "--out", "all.csv", "--yes");
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("2 senders: East, West.");
     }
 
     @Test

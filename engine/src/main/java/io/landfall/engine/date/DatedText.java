@@ -102,7 +102,7 @@ final class DatedText {
         return date;
     }
 
-    /** The length of its most exact period, in months; empty if it names only days. */
+    /** The length of its most exact period, in months; empty if it names only days, and one ends a month. */
     Optional<Integer> months() {
         if (!hasDate()) {
             return Optional.empty();
@@ -113,7 +113,25 @@ final class DatedText {
                         ? Optional.of(FormPeriods.between(found.get(i - 1), found.get(i)))
                         : FormPeriods.endingWith(found.get(i), text))
                 .flatMap(Optional::stream)
-                .min(Integer::compare);
+                .min(Integer::compare)
+                .or(() -> found.stream().anyMatch(FormPeriods::endsMonth) ? Optional.empty() : Optional.of(0));
+    }
+
+    /** What keeps it from being a period of the calendar with so many months. With 0 any days will do. */
+    Optional<String> oddity(int months) {
+        if (!hasDate()) {
+            return Optional.empty();
+        }
+        Optional<String> oddity = FormPeriods.partlyRead(text);
+        for (int i = 0; months > 0 && oddity.isEmpty() && i < found.size(); i++) {
+            DateInText to = found.get(i);
+            if (i + 1 == found.size() || !isRange(to, found.get(i + 1))) {
+                Optional<DateInText> from =
+                        i > 0 && isRange(found.get(i - 1), to) ? Optional.of(found.get(i - 1)) : Optional.empty();
+                oddity = FormPeriods.shift(from, to, text, months);
+            }
+        }
+        return oddity;
     }
 
     /** Whether the title says that the document was printed or exported on one of the dates found. */

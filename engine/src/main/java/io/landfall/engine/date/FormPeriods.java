@@ -10,6 +10,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.source.UnreadableFileException;
+import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +29,24 @@ public final class FormPeriods {
     private static final Pattern COUNTED = Pattern.compile("months|мес");
     private static final Pattern ENDED = Pattern.compile("(quarter|three months|3 months) end(?:ed|ing)(?: on)? $");
 
+    private static final String TO = "(?: ?[-–—+&] ?| (?:to|through|and|по|и) )";
+    private static final String PART = "(?:[1-4]|iv|i{1,3}|first|second|third|fourth|(?:перв|втор|трет|четв)[а-яё]+)"
+            + "(?:st|nd|rd|th|-?[йе])?";
+    private static final String QUARTER = " ?(?:q|quarter|кв)[а-я.]*";
+
+    /** Spellings of which the date is only a part: "Q1–Q2", "I–II quarter", "first half". */
+    private static final Pattern PARTLY_READ = Pattern.compile("(?<![\\p{L}\\d])(?:"
+            + ("[qh][1-4](?:" + TO + "|[_/,] ?)[qh][1-4]|q[1-3][-–][2-4](?!\\d)|")
+            + (PART + "(?:" + QUARTER + ")?" + TO + PART + QUARTER + "|")
+            + (PART + "[-_ ](?:half|semester|половин|декад))"));
+
+    /** The first day of a range that has its year only at the end: "05.03 –", "5 March to", "March 5 –", "5 –". */
+    private static final Pattern FIRST_DAY = Pattern.compile(
+            "(?<![^ (])(\\d\\d?)(?:st|nd|rd|th)?(?:\\.\\d\\d\\.?| " + MONTH + ")?" + TO + "$");
+
     private FormPeriods() {}
 
-    /** The months of the period in a title: 0 if it is shorter than one, and empty for a single day. */
+    /** The months of the period in a title: 0 if it is shorter than one, and empty for the last day of a month. */
     public static Optional<Integer> months(String title) {
         return new DatedText(DateSource.TITLE, title).months();
     }
@@ -72,7 +88,39 @@ public final class FormPeriods {
                         || (months == 2 && date.value().plusDays(1).getDayOfMonth() == 1));
     }
 
-    /** Asks about a title whose period has another length than the contract's form, if figures are added over time. */
+    static boolean endsMonth(DateInText date) {
+        return date.meanings().values().stream().anyMatch(day -> day.plusDays(1).getDayOfMonth() == 1);
+    }
+
+    /** How a period differs from those of the calendar; equal for periods that are shifted alike. */
+    static Optional<String> shift(Optional<DateInText> from, DateInText to, String text, int months) {
+        if (to.months() == 0) {
+            Matcher day = FIRST_DAY.matcher(text.substring(0, to.start()));
+            int first;
+            if (from.isPresent()) {
+                first = from.get().meanings().values().stream()
+                        .mapToInt(LocalDateTime::getDayOfMonth)
+                        .min()
+                        .orElseThrow();
+            } else if (day.find()) {
+                first = Integer.parseInt(day.group(1));
+            } else {
+                return Optional.empty();
+            }
+            if (first != 1 || !endsMonth(to)) {
+                return Optional.of(first + "-" + to.value().getDayOfMonth());
+            }
+        }
+        int rest = months == 3 || months == 6 ? to.value().getMonthValue() % months : 0;
+        return rest == 0 ? Optional.empty() : Optional.of("+" + rest);
+    }
+
+    static Optional<String> partlyRead(String text) {
+        Matcher part = PARTLY_READ.matcher(text);
+        return part.find() ? Optional.of(part.group()) : Optional.empty();
+    }
+
+    /** Asks about a title whose period is not one of the contract's form, if figures are added over time. */
     public static void check(String title, DatasetContract contract, Decisions decisions)
             throws UnreadableFileException {
         check(new DatedText(DateSource.TITLE, title), contract, decisions);
@@ -86,7 +134,15 @@ public final class FormPeriods {
         }
         int usual = form.get().months();
         int months = text.months().orElse(usual);
-        if (months != usual) {
+        Optional<String> oddity = text.oddity(months == usual ? usual : 0);
+        if (oddity.isPresent()) {
+            decisions.decide(new Question(
+                    Question.Kind.SECOND_TABLE,
+                    "period",
+                    Decisions.scope(List.of(oddity.get() + "/" + usual)),
+                    Message.of("title.other-period"),
+                    List.of(Decisions.refusal(), new Choice(Decisions.KEEP, Message.of("look.as-it-is")))));
+        } else if (months != usual) {
             decisions.decide(new Question(
                     Question.Kind.SECOND_TABLE,
                     "period",

@@ -46,8 +46,8 @@ class FixedFormTest {
                 .extracting(Measure::summary)
                 .containsExactly(Measure.Summary.SUM, Measure.Summary.LAST);
         assertThat(rules.form().orElseThrow().last())
-                .containsExactly("Opening balance, 05, EUR", "Headcount, 40, people");
-        assertThat(rules.form().orElseThrow().unsummed()).containsExactly("Late trips, 50, %");
+                .containsExactly("Headcount, 40, people");
+        assertThat(rules.form().orElseThrow().unsummed()).containsExactly("Opening balance, 05, EUR", "Late trips, 50, %");
     }
 
     @Test
@@ -119,6 +119,9 @@ class FixedFormTest {
     @CsvSource({
         "May 2025, 01.02.2025 - 28.02.2025",
         "May 2025, 30.06.2025",
+        "May 2025, 01.03–31.03.2025",
+        "12.05.2025, 13.05.2025",
+        "H1 2025, H2 2025",
         "Q1 2025, April-June 2025",
         "05.05.2025 - 11.05.2025, 26.05.2025 - 01.06.2025"
     })
@@ -145,6 +148,33 @@ class FixedFormTest {
                 Reading.file("2.csv", Reading.utf8(TITLE.replace("East", other) + TABLE)));
 
         assertThat(draft.contract().senders().names()).hasSize(senders);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "May 2025, 01.03.2025–30.03.2025",
+        "May 2025, 01.03–30.03.2025",
+        "May 2025, 16–31 March 2025",
+        "May 2025, 30.03.2025",
+        "Q1 2025, Q1–Q2 2025",
+        "Q1 2025, I-II квартал 2025",
+        "Q1 2025, February-April 2025",
+        "2024, first half 2025"
+    })
+    void asksAboutAnInexactPeriod(String first, String next) throws IOException {
+        DatasetContract contract = draft(TITLE.replace("May 2025", first) + TABLE).contract();
+        Question question = Reading.question(contract, TITLE.replace("May 2025", next) + TABLE);
+
+        assertThat(question.subject()).isEqualTo("period");
+        assertThat(question.choices().get(0).value()).isEqualTo(Question.REFUSE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Cash at bank, true", "Запасы, true", "Trade receivables, true", "Purchase of assets, false"})
+    void addsNoBalanceOverTime(String line, boolean isBalance) throws IOException {
+        TotalRules rules = TotalRules.of(draft(TITLE + TABLE.replace("Fuel", line)).contract());
+
+        assertThat(rules.form().orElseThrow().takesLast(line + ", 20, EUR")).isEqualTo(isBalance);
     }
 
     @Test

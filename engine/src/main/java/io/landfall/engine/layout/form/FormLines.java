@@ -96,6 +96,10 @@ public final class FormLines {
         Predicate<String> isLevel = line -> Vocabulary.occursIn(Meaning.STANDING, line);
         Predicate<String> isRatio = line -> line.matches(".*[,(] ?%.*|.*, [\\p{L}.]{1,5}/[\\p{L}\\d. ]{1,6}")
                 || (Vocabulary.occursIn(Meaning.RATIO, line) && !isLevel.test(line));
+        Predicate<String> isHeld =
+                line -> Vocabulary.occursIn(Meaning.HELD, line) && !Vocabulary.occursIn(Meaning.MOVED, line);
+        // Neither the sum nor the last of several opening balances is that of their whole time.
+        Predicate<String> hasNoTotal = isRatio.or(line -> Vocabulary.occursIn(Meaning.INITIAL, line));
         return Edit.of(
                 "",
                 Attribute.FIXED_FORM,
@@ -105,9 +109,9 @@ public final class FormLines {
                         "lines",
                         lines,
                         "last",
-                        lines.stream().filter(isLevel.and(isRatio.negate())).toList(),
+                        lines.stream().filter(isLevel.or(isHeld).and(hasNoTotal.negate())).toList(),
                         "unsummed",
-                        lines.stream().filter(isRatio).toList())));
+                        lines.stream().filter(hasNoTotal).toList())));
     }
 
     /**

@@ -22,6 +22,7 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.form.FormLines;
 import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.title.SimilarSenders;
 import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.manifest.Inspection;
 import java.io.IOException;
@@ -68,6 +69,9 @@ final class GrowContract {
         boolean asks = files.stream()
                 .anyMatch(file -> file.failure().flatMap(why -> why.question()).isPresent());
         Map<FileRef, List<Growth>> needs = needs(files);
+        if (!needs.isEmpty() && TotalRules.of(contract).form().isPresent()) {
+            postponeSimilarSenders(needs);
+        }
         if (!Growth.isAllowedBy(contract) || (needs.isEmpty() && !asks) || ++rounds > MAX_ROUNDS) {
             return Optional.empty();
         }
@@ -127,6 +131,23 @@ final class GrowContract {
             }
         }
         return needs;
+    }
+
+    /** A new sender who resembles an earlier new one is not added, so that the file asks in the next round. */
+    private static void postponeSimilarSenders(Map<FileRef, List<Growth>> needs) {
+        Set<String> added = new LinkedHashSet<>();
+        for (Map.Entry<FileRef, List<Growth>> file : needs.entrySet()) {
+            List<Growth> now = new ArrayList<>();
+            for (Growth change : file.getValue()) {
+                if (change.kind() != Growth.Kind.SENDER) {
+                    now.add(change);
+                } else if (added.stream().noneMatch(known -> SimilarSenders.resemble(change.subject(), known))) {
+                    now.add(change);
+                    added.add(change.subject());
+                }
+            }
+            file.setValue(now);
+        }
     }
 
     private static List<String> newHeaders(Collection<Growth> changes) {
