@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -192,15 +193,23 @@ public final class TryCommand implements Callable<Integer> {
         try {
             Original original = context.file(name).original();
             Inspection first = new InspectContent(declared, Long.MAX_VALUE, answers).inspect(original);
-            Optional<DatasetContract> wider = first.growth().isEmpty()
+            List<Growth> texts = WiderContract.asText(declared, answers);
+            List<Growth> needs = new ArrayList<>(first.growth());
+            needs.addAll(texts);
+            Optional<DatasetContract> wider = needs.isEmpty()
                     ? Optional.empty()
-                    : WiderContract.of(ContractReader.complete(context.contractFile(contractName)), first.growth());
+                    : WiderContract.of(ContractReader.complete(context.contractFile(contractName)), needs);
             DatasetContract contract = wider.orElse(declared);
             Inspection inspection = wider.isEmpty()
                     ? first
                     : new InspectContent(contract, Long.MAX_VALUE, answers)
                             .inspect(original)
                             .needing(first.growth());
+            if (wider.isPresent()) {
+                for (Growth text : texts) {
+                    inspection = inspection.withNote(text.note());
+                }
+            }
             ContractTrial.SourceFile file = context.withCompanions(name, contract, inspection);
             ContractTrial trial = ContractTrial.of(
                     contract, file, FileDates.pinned(contract, file.name(), inspection, answers), rows);

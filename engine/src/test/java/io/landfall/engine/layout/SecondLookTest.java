@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -140,6 +141,48 @@ class SecondLookTest {
                         .english())
                 .contains("gain=4");
         assertThat(Reading.of(texts, "log\nstart\npump 4 on\nstop\n").notes()).isEmpty();
+    }
+
+    @Test
+    void findsALongGroupBelowALineWithoutNumbers() throws IOException {
+        WrittenBook book = new WrittenBook().sheet("a").row("name", "pieces", "amount");
+        book.row("article", "as counted", "as billed").row("depot", 10_200, 15_300);
+        IntStream.range(0, 5_100).forEach(item -> book.row("n" + item, 2, 3));
+        book.and(written -> written.getSheetAt(0).groupRow(3, 5_102));
+
+        assertThat(Reading.of(SERIES, book).rows()).hasSize(5_100).startsWith("n0|2|3");
+    }
+
+    @Test
+    void asksAboutLinesOfZerosWithoutAName() throws IOException {
+        DatasetContract contract =
+                Reading.contract(COLUMNS + ", {name: shelf, logicalType: string}", "reading: ask", "series: additions");
+        WrittenBook book = new WrittenBook().sheet("a").row("name", "pieces", "amount", "shelf");
+        book.row("fig", 3, 17, "top").row("tea", 0, 0, "low").row("", "", 0).row("rum", 8, 41, "top");
+
+        assertThat(names(Reading.answered(contract, book.xlsx(), 0))).isEqualTo("fig tea rum");
+    }
+
+    @Test
+    void asksAboutABareIntroductionAboveRows() throws IOException {
+        WrittenBook book = sheet(new WrittenBook(), "A", "Stock", 4, 7);
+        book.row("of which:").row("fig", 20, 3).row("tea", 9, 50);
+
+        assertThat(names(Reading.answered(SERIES, book.xlsx(), 0))).isEqualTo("n4 n7 fig tea");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {54, 56})
+    void aPartThatOnceExceedsItsItemIsAnAverage(int last) throws IOException {
+        String text = "name,a,b,c,d,e,f\nsalt,3,4,6,7,8,9\ntea,50,51,52,53,54,55\nof which green,47,48,50,51,52,";
+        String columns = Stream.of("a", "b", "c", "d", "e", "f")
+                .map(name -> ", {name: " + name + ", logicalType: integer}")
+                .collect(Collectors.joining("", "{name: name, logicalType: string}", ""));
+        DatasetContract contract = Reading.contract(columns, "reading: ask", "series: additions");
+
+        assertThat(Reading.answered(contract, text + last + "\nfig,20,24,21,27,22,29\n", 0)
+                        .rows())
+                .hasSize(last > 55 ? 4 : 3);
     }
 
     private static WrittenBook sheet(WrittenBook book, String name, String title, int... items) {

@@ -115,6 +115,20 @@ class UnusualValuesTest {
     }
 
     @Test
+    void aTrialFollowsTheAnswerThatAColumnHasWords() throws IOException {
+        ContractDraft draft = Reading.draft(Reading.file("a.csv", Reading.utf8("tank,floor,amount\na,4,1.5\nb,9,2.5\n")));
+        String later = "tank,floor,amount\n" + "c,2,3.5\nd,7,1.25\ne,cellar,8.5\n".repeat(5);
+        String id = Reading.question(draft.contract(), later).id();
+        List<Growth> needs = WiderContract.asText(draft.contract(), Map.of(id, "text"));
+        DatasetContract wider =
+                WiderContract.of(Reading.utf8(draft.yaml()), needs).orElseThrow();
+
+        assertThat(Reading.of(wider, later).rows()).hasSize(15);
+        assertThat(WiderContract.asText(draft.contract(), Map.of(id, "numbers")))
+                .isEmpty();
+    }
+
+    @Test
     void aTrialWidensWholeNumbers() throws IOException {
         ContractDraft draft = Reading.draft(Reading.file("a.csv", Reading.utf8("tank,litres\na,4\nb,9\n")));
         String later = "tank,litres\nc,2.75\n";

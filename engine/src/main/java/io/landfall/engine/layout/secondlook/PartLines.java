@@ -22,6 +22,9 @@ final class PartLines {
     /** Several amounts are rarely each so much of their item. */
     private static final double CLOSE = 0.75;
 
+    /** A part that is near its item in so many columns, and above it in one, is no share of it. */
+    private static final int MIN_NEAR = 6;
+
     private static final List<String> BEGINNINGS = Vocabulary.of(Meaning.PART).stream()
             .filter(words -> !words.isEmpty())
             .map(words -> words.substring(0, Math.min(3, words.length())))
@@ -87,6 +90,7 @@ final class PartLines {
     private static boolean exceed(List<Line> parts, Line item) {
         int compared = 0;
         int larger = 0;
+        int near = 0;
         for (int column = 0; column < item.values().length; column++) {
             int at = column;
             double whole = item.values()[at];
@@ -97,10 +101,11 @@ final class PartLines {
             if (values.getCount() > 0 && Double.isFinite(whole)) {
                 boolean areClose = values.getCount() > 1 && values.getMin() > CLOSE * whole;
                 compared++;
+                near += values.getMin() > CLOSE * whole && CLOSE * values.getMax() < whole ? 1 : 0;
                 larger += whole > 0 && values.getMin() >= 0 && (values.getMax() > whole || areClose) ? 1 : 0;
             }
         }
-        return 4 * larger > 3 * compared;
+        return 4 * larger > 3 * compared || (larger > 0 && near == compared && near >= MIN_NEAR);
     }
 
     private boolean isBelow(Line line, Line item) {

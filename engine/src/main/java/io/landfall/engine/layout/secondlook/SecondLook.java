@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -132,6 +133,8 @@ public final class SecondLook {
 
     private boolean isDoubtful() {
         return !lines.get(0).marks().equals(lines.get(1).marks())
+                || (!lines.get(0).hasNumbers()
+                        && !lines.get(1).marks().equals(lines.get(2).marks()))
                 || Hierarchy.of(lines).isPresent()
                 || !parts.among(lines).lines().isEmpty()
                 || !SumRows.among(lines).isEmpty();
@@ -156,7 +159,7 @@ public final class SecondLook {
     }
 
     private void judgeSparseLines() throws UnreadableFileException {
-        List<Line> headings = remaining(sparse.headings(!levels.isEmpty()));
+        List<Line> headings = remaining(headings());
         if (!headings.isEmpty()
                 && doubts.leavesOut(
                         "headings", frame, Message.of("look.headings").with("lines", Doubts.named(headings)))) {
@@ -167,6 +170,21 @@ public final class SecondLook {
                 && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(closing)))) {
             leaveOut(closing, LeftOut.Kind.FOOTER);
         }
+        List<Line> zeros = remaining(sparse.zeros());
+        if (!zeros.isEmpty()
+                && doubts.leavesOut("blank", frame, Message.of("look.blank").with("lines", Doubts.named(zeros)))) {
+            leaveOut(zeros, LeftOut.Kind.FOOTER);
+        }
+    }
+
+    /** A bare "of which:" is a heading even if the lines below it are rows. */
+    private List<Line> headings() {
+        Map<Long, Line> found = new TreeMap<>();
+        sparse.headings(!levels.isEmpty()).forEach(line -> found.put(line.number(), line));
+        if (!isCut && shape.hasTypes()) {
+            lines.stream().filter(Hierarchy::isOnlyIntroduction).forEach(line -> found.put(line.number(), line));
+        }
+        return List.copyOf(found.values());
     }
 
     private List<Line> remaining(List<Line> found) {

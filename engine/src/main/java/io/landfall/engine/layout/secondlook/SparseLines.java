@@ -19,6 +19,7 @@ final class SparseLines {
     private final Figures figures;
     private final List<Line> lone = new ArrayList<>();
     private final List<Line> last = new ArrayList<>();
+    private final List<Line> zeros = new ArrayList<>();
     private Row previous = new Row(0, List.of());
     private long identified;
     private long others;
@@ -43,6 +44,12 @@ final class SparseLines {
     }
 
     private void addSparse(Row row, int cells) {
+        if (cells == 0
+                && row.isOfSheet()
+                && zeros.size() < MAX_LINES
+                && row.texts().stream().allMatch("0"::equals)) {
+            zeros.add(figures.of(row));
+        }
         if (row.isOfSheet() && row.filled() == 1 && shape.fit(row).good() == 0 && lone.size() < MAX_LINES) {
             lone.add(figures.of(row));
         } else if (others++ < MAX_LINES
@@ -64,6 +71,11 @@ final class SparseLines {
                         && (hasGroups || above.size() > 1)
                 ? above
                 : List.of();
+    }
+
+    /** Lines with nothing but zeros, as a formula leaves them that was copied into empty rows. */
+    List<Line> zeros() {
+        return identified > zeros.size() ? zeros : List.of();
     }
 
     /** Figures that are set apart below the rows, and are the only ones that don't say what they are about. */
