@@ -33,9 +33,10 @@ final class DateSpellings {
 
     private static final String ORDINAL = "(?:[»\"]|st|nd|rd|th|-?го|-?[йе])?";
     private static final String DAY = "(?<d>\\d\\d?)" + ORDINAL;
-    private static final List<String> SPELT =
-            List.of("first|перв[а-я]{2,3}", "second|втор[а-я]{2,3}", "third|трет[а-я]{2,4}", "fourth|четв[её]рт[а-я]{2,3}");
-    private static final String PART = "(?<m>[1-4]|(?<!\\p{L})(?:iv|i{1,3}|" + String.join("|", SPELT) + "))" + ORDINAL + GAP;
+    private static final List<String> SPELT = List.of(
+            "first|перв[а-я]{2,3}", "second|втор[а-я]{2,3}", "third|трет[а-я]{2,4}", "fourth|четв[её]рт[а-я]{2,3}");
+    private static final String PART =
+            "(?<m>[1-4]|(?<!\\p{L})(?:iv|i{1,3}|" + String.join("|", SPELT) + "))" + ORDINAL + GAP;
     private static final List<String> ROMAN = List.of("i", "ii", "iii", "iv");
     private static final Pattern TIME = Pattern.compile(
             "(?: ?г(?:ода|\\.)?)?[-t_, ]{0,3}(?:в |at )?(?<h>[01]\\d|2[0-3]|\\d(?=:))"

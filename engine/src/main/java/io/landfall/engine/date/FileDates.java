@@ -97,7 +97,9 @@ public final class FileDates {
             List<DatedText> texts =
                     texts(source, contract.senders().withinFolder(path), found.layout(), found.parameters());
             dates = dates(texts, decisions);
-            if (contract.series().flatMap(SeriesRules::dateColumn).equals(contract.overview().time())) {
+            if (contract.series()
+                    .flatMap(SeriesRules::dateColumn)
+                    .equals(contract.overview().time())) {
                 for (DatedText text : texts) {
                     FormPeriods.check(text, contract, decisions);
                 }
@@ -176,8 +178,10 @@ public final class FileDates {
                 ? sheets.stream().map(sheet -> new DatedText(source, sheet)).toList()
                 : texts(source, path, Optional.empty(), titles);
         return !texts.isEmpty() && texts.stream().allMatch(DatedText::hasDate)
-                ? Optional.of(
-                        new Offered(unasked(texts, Map.of()), texts.stream().anyMatch(DatedText::isBareYear), texts.get(0).months()))
+                ? Optional.of(new Offered(
+                        unasked(texts, Map.of()),
+                        texts.stream().anyMatch(DatedText::isBareYear),
+                        texts.get(0).months()))
                 : Optional.empty();
     }
 

@@ -30,8 +30,8 @@ public final class FormPeriods {
     private static final Pattern ENDED = Pattern.compile("(quarter|three months|3 months) end(?:ed|ing)(?: on)? $");
 
     private static final String TO = "(?: ?[-–—+&] ?| (?:to|through|and|по|и) )";
-    private static final String PART = "(?:[1-4]|iv|i{1,3}|first|second|third|fourth|(?:перв|втор|трет|четв)[а-яё]+)"
-            + "(?:st|nd|rd|th|-?[йе])?";
+    private static final String PART =
+            "(?:[1-4]|iv|i{1,3}|first|second|third|fourth|(?:перв|втор|трет|четв)[а-яё]+)" + "(?:st|nd|rd|th|-?[йе])?";
     private static final String QUARTER = " ?(?:q|quarter|кв)[а-я.]*";
 
     /** Spellings of which the date is only a part: "Q1–Q2", "I–II quarter", "first half". */
@@ -41,8 +41,8 @@ public final class FormPeriods {
             + (PART + "[-_ ](?:half|semester|половин|декад))"));
 
     /** The first day of a range that has its year only at the end: "05.03 –", "5 March to", "March 5 –", "5 –". */
-    private static final Pattern FIRST_DAY = Pattern.compile(
-            "(?<![^ (])(\\d\\d?)(?:st|nd|rd|th)?(?:\\.\\d\\d\\.?| " + MONTH + ")?" + TO + "$");
+    private static final Pattern FIRST_DAY =
+            Pattern.compile("(?<![^ (])(\\d\\d?)(?:st|nd|rd|th)?(?:\\.\\d\\d\\.?| " + MONTH + ")?" + TO + "$");
 
     private FormPeriods() {}
 

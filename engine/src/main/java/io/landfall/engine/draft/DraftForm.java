@@ -191,7 +191,8 @@ final class DraftForm {
     /** The length that most periods have, or else the shortest, so that the others ask. */
     private void addLength(List<Integer> lengths) {
         int months = commonFirst(lengths.stream().sorted().toList()).findFirst().orElse(1);
-        if (months != 1 && new Attributes(editor.document()).of(Attribute.FIXED_FORM).to() instanceof ObjectNode form) {
+        if (months != 1
+                && new Attributes(editor.document()).of(Attribute.FIXED_FORM).to() instanceof ObjectNode form) {
             Edits.apply(List.of(Edit.of("", Attribute.FIXED_FORM, form.put("months", months))), editor);
         }
     }

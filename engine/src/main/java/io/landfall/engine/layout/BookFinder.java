@@ -117,7 +117,8 @@ public final class BookFinder {
                 kept.remove(each.getKey());
             }
         }
-        frames.keySet().removeIf(sheet -> units.containsKey(sheet) && units.get(sheet).differsFrom(usual.orElseThrow()));
+        frames.keySet()
+                .removeIf(sheet -> units.containsKey(sheet) && units.get(sheet).differsFrom(usual.orElseThrow()));
         kept.removeAll(SheetSubjects.unwanted(frames, Doubts.of(terms)));
         return kept;
     }

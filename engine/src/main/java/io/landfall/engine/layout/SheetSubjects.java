@@ -29,7 +29,8 @@ final class SheetSubjects {
         List<Sheet> unwanted = new ArrayList<>();
         for (Map.Entry<Sheet, Frame> table : tables) {
             Sheet first = tables.get(0).getKey();
-            List<String> usual = titles(tables.get(0).getValue()).map(SheetSubjects::letters).toList();
+            List<String> usual =
+                    titles(tables.get(0).getValue()).map(SheetSubjects::letters).toList();
             Optional<String> other = titles(table.getValue())
                     .filter(title -> !usual.contains(letters(title)))
                     .findFirst();

@@ -40,7 +40,8 @@ class BankExchangeTest {
     @ValueSource(strings = {"windows-1251", "IBM866", "UTF-8", "UTF-16"})
     void readsARowForEachDocumentAndChecksTheTurnovers(String charset) throws IOException {
         Reading reading = Reading.of(draft(STATEMENT), STATEMENT.getBytes(Charset.forName(charset)), Map.of());
-        assertThat(reading.rows()).containsExactly("Ордер|70.25|2026-04-02|Итого за\nчай|70.25|", "Чек|20.00|||-20.00|408");
+        assertThat(reading.rows())
+                .containsExactly("Ордер|70.25|2026-04-02|Итого за\nчай|70.25|", "Чек|20.00|||-20.00|408");
         assertThat(reading.notes())
                 .containsExactly(
                         "ВсегоПоступило, 70.25, agrees with the documents",

@@ -45,9 +45,9 @@ class FixedFormTest {
         assertThat(rules.measures())
                 .extracting(Measure::summary)
                 .containsExactly(Measure.Summary.SUM, Measure.Summary.LAST);
-        assertThat(rules.form().orElseThrow().last())
-                .containsExactly("Headcount, 40, people");
-        assertThat(rules.form().orElseThrow().unsummed()).containsExactly("Opening balance, 05, EUR", "Late trips, 50, %");
+        assertThat(rules.form().orElseThrow().last()).containsExactly("Headcount, 40, people");
+        assertThat(rules.form().orElseThrow().unsummed())
+                .containsExactly("Opening balance, 05, EUR", "Late trips, 50, %");
     }
 
     @Test
@@ -109,7 +109,8 @@ class FixedFormTest {
                 "с 1 января по 31 марта 2025"
             })
     void asksAboutAQuarterAmongMonths(String period) throws IOException {
-        Question question = Reading.question(draft(TITLE + TABLE).contract(), TITLE.replace("May 2025", period) + TABLE);
+        Question question =
+                Reading.question(draft(TITLE + TABLE).contract(), TITLE.replace("May 2025", period) + TABLE);
 
         assertThat(question.text().english()).contains("3-month form among 1-month forms");
         assertThat(question.choices().get(0).value()).isEqualTo(Question.REFUSE);
@@ -126,7 +127,8 @@ class FixedFormTest {
         "05.05.2025 - 11.05.2025, 26.05.2025 - 01.06.2025"
     })
     void readsAPeriodOfTheDraftedLength(String first, String next) throws IOException {
-        DatasetContract contract = draft(TITLE.replace("May 2025", first) + TABLE).contract();
+        DatasetContract contract =
+                draft(TITLE.replace("May 2025", first) + TABLE).contract();
 
         assertThat(Reading.of(contract, TITLE.replace("May 2025", next) + TABLE).rows())
                 .hasSize(7);
@@ -162,7 +164,8 @@ class FixedFormTest {
         "2024, first half 2025"
     })
     void asksAboutAnInexactPeriod(String first, String next) throws IOException {
-        DatasetContract contract = draft(TITLE.replace("May 2025", first) + TABLE).contract();
+        DatasetContract contract =
+                draft(TITLE.replace("May 2025", first) + TABLE).contract();
         Question question = Reading.question(contract, TITLE.replace("May 2025", next) + TABLE);
 
         assertThat(question.subject()).isEqualTo("period");
@@ -172,7 +175,8 @@ class FixedFormTest {
     @ParameterizedTest
     @CsvSource({"Cash at bank, true", "Запасы, true", "Trade receivables, true", "Purchase of assets, false"})
     void addsNoBalanceOverTime(String line, boolean isBalance) throws IOException {
-        TotalRules rules = TotalRules.of(draft(TITLE + TABLE.replace("Fuel", line)).contract());
+        TotalRules rules =
+                TotalRules.of(draft(TITLE + TABLE.replace("Fuel", line)).contract());
 
         assertThat(rules.form().orElseThrow().takesLast(line + ", 20, EUR")).isEqualTo(isBalance);
     }

@@ -146,7 +146,9 @@ class IrregularLinesTest {
     void asksAboutASmallTotalThatHasOnlyItsLabel() throws IOException {
         String text = "shop,town,item,kind,n\nmill,Ely,oats,dry,41\nquay,Rye,salt,fine,7\nfarm,Ayr,figs,ripe,19\n";
 
-        assertThat(Reading.question(draft(text), text + "Orders total,,,,2\n").text().english())
+        assertThat(Reading.question(draft(text), text + "Orders total,,,,2\n")
+                        .text()
+                        .english())
                 .contains("Orders total", "67");
     }
 
@@ -167,10 +169,13 @@ class IrregularLinesTest {
 
     @Test
     void asksAboutANumberedSheetWithAnotherSubject() throws IOException {
-        DatasetContract contract = Reading.draft(Reading.file("a.xlsx", yearbook("2. Births"))).contract();
+        DatasetContract contract =
+                Reading.draft(Reading.file("a.xlsx", yearbook("2. Births"))).contract();
 
         assertThat(Reading.of(contract, yearbook("2. Births"), Map.of()).rows()).hasSize(4);
-        assertThat(Reading.answered(contract, yearbook("2. Weddings"), 0).rows()).hasSize(4);
-        assertThat(Reading.answered(contract, yearbook("2. Weddings"), 1).rows()).hasSize(2);
+        assertThat(Reading.answered(contract, yearbook("2. Weddings"), 0).rows())
+                .hasSize(4);
+        assertThat(Reading.answered(contract, yearbook("2. Weddings"), 1).rows())
+                .hasSize(2);
     }
 }

@@ -116,7 +116,8 @@ class UnusualValuesTest {
 
     @Test
     void aTrialFollowsTheAnswerThatAColumnHasWords() throws IOException {
-        ContractDraft draft = Reading.draft(Reading.file("a.csv", Reading.utf8("tank,floor,amount\na,4,1.5\nb,9,2.5\n")));
+        ContractDraft draft =
+                Reading.draft(Reading.file("a.csv", Reading.utf8("tank,floor,amount\na,4,1.5\nb,9,2.5\n")));
         String later = "tank,floor,amount\n" + "c,2,3.5\nd,7,1.25\ne,cellar,8.5\n".repeat(5);
         String id = Reading.question(draft.contract(), later).id();
         List<Growth> needs = WiderContract.asText(draft.contract(), Map.of(id, "text"));

@@ -57,10 +57,13 @@ public final class BankFormat implements Format {
     public RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax)
             throws IOException {
         return new Documents(
-                BankStatement.ofAccounts(container, entry), new BankSections(container, entry), new RecordBuilder(contract, true));
+                BankStatement.ofAccounts(container, entry),
+                new BankSections(container, entry),
+                new RecordBuilder(contract, true));
     }
 
-    private record Documents(BankStatement statement, BankSections sections, RecordBuilder record) implements RecordReader {
+    private record Documents(BankStatement statement, BankSections sections, RecordBuilder record)
+            implements RecordReader {
         @Override
         public List<String> fields() {
             return record.paths().names();

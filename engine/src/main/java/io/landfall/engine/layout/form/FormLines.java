@@ -109,7 +109,9 @@ public final class FormLines {
                         "lines",
                         lines,
                         "last",
-                        lines.stream().filter(isLevel.or(isHeld).and(hasNoTotal.negate())).toList(),
+                        lines.stream()
+                                .filter(isLevel.or(isHeld).and(hasNoTotal.negate()))
+                                .toList(),
                         "unsummed",
                         lines.stream().filter(hasNoTotal).toList())));
     }

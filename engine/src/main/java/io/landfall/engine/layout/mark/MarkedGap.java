@@ -35,7 +35,9 @@ final class MarkedGap {
         });
         RowShape shape = frame.shape();
         int at = 0;
-        while (ends.stream().skip(at + 1L).anyMatch(line -> shape.fit(line.row()).isData())
+        while (ends.stream()
+                        .skip(at + 1L)
+                        .anyMatch(line -> shape.fit(line.row()).isData())
                 && decisions.decide(question(ends.get(at)), Totals.LEAVE_OUT).equals(Decisions.KEEP)) {
             at++;
         }

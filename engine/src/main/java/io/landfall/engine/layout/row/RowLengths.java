@@ -51,7 +51,8 @@ public final class RowLengths {
         if (hasMargin && !row.isOfSheet()) {
             hasFullRows |= row.size() >= named;
             fullRowsFillMargin |= row.size() >= named && !row.isBlank(0);
-            shortRowsFillMargin |= row.size() < named && !row.isBlank(0) && shape.fit(row).isData();
+            shortRowsFillMargin |=
+                    row.size() < named && !row.isBlank(0) && shape.fit(row).isData();
         }
         if (!row.isOfSheet() && row.size() > 0) {
             end.add(row.text(row.size() - 1));
@@ -96,7 +97,9 @@ public final class RowLengths {
         long count = shorter.values().stream().mapToLong(Long::longValue).sum()
                 - (isCut && shorter.containsKey(last.size()) ? 1 : 0);
         // Release 1.0 rightly rejected a few short lines among lines that spell out their empty fields.
-        boolean isHabit = count >= 2 && !(isLenient && lackFirstFields()) && (!decisions.neverWaits() || (emptyEnds == 0 && 20 * count >= rows));
+        boolean isHabit = count >= 2
+                && !(isLenient && lackFirstFields())
+                && (!decisions.neverWaits() || (emptyEnds == 0 && 20 * count >= rows));
         if (isHabit) {
             decisions.note(Message.of("reading.short-lines").with("count", count));
         }
