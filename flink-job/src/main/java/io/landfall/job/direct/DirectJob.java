@@ -75,7 +75,7 @@ public final class DirectJob implements AutoCloseable {
         Runtime machine = Runtime.getRuntime();
         this.threads = Executors.newFixedThreadPool(
                 (int) Math.max(1, Math.min(machine.availableProcessors(), machine.maxMemory() / HEAP_PER_THREAD)));
-        this.claims = new ProcessClaims(settings, hdfs, threads, progress);
+        this.claims = new ProcessClaims(settings, contracts, hdfs, threads, progress);
         CatchUp.beginIfNew(hdfs);
     }
 

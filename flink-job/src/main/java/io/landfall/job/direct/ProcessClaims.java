@@ -1,12 +1,15 @@
 package io.landfall.job.direct;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.rows.RowSummary;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.storage.FileResult;
 import io.landfall.engine.storage.RowLines;
+import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
@@ -42,6 +45,7 @@ final class ProcessClaims implements AutoCloseable {
     private static final long LOOK_AGAIN_MILLIS = 10;
 
     private final JobSettings settings;
+    private final JobContracts contracts;
     private final Hdfs hdfs;
     private final ExecutorService threads;
     private final Progress progress;
@@ -51,8 +55,9 @@ final class ProcessClaims implements AutoCloseable {
     private final Map<String, RowLines> lines = new HashMap<>();
     private final Map<String, RowSummary> summaries = new HashMap<>();
 
-    ProcessClaims(JobSettings settings, Hdfs hdfs, ExecutorService threads, Progress progress) {
+    ProcessClaims(JobSettings settings, JobContracts contracts, Hdfs hdfs, ExecutorService threads, Progress progress) {
         this.settings = settings;
+        this.contracts = contracts;
         this.hdfs = hdfs;
         this.threads = threads;
         this.progress = progress;
@@ -80,10 +85,22 @@ final class ProcessClaims implements AutoCloseable {
                 progress.advance(bytes(claim));
                 return events;
             }));
+            if (contracts
+                    .of(claim.about())
+                    .filter(ProcessClaims::learnsFromFirstFile)
+                    .isPresent()) {
+                await(landed.get(landed.size() - 1));
+            }
         }
         for (Future<?> each : landed) {
             await(each);
         }
+    }
+
+    /** The first file decides the spelling of a sender and the lines of a form, so such files land in turns. */
+    private static boolean learnsFromFirstFile(DatasetContract contract) {
+        return !contract.reading().fromTitle().isEmpty()
+                || TotalRules.of(contract).form().isPresent();
     }
 
     private static long bytes(Claim claim) {
