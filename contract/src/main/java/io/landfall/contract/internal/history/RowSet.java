@@ -80,6 +80,25 @@ public final class RowSet {
         return place % 2 == 0;
     }
 
+    /** The indexes of the numbers that it has. Numbers that ascend need one search for each run. */
+    public int[] indexesIn(long[] rows) {
+        int[] found = new int[rows.length];
+        int count = 0;
+        int next = 0;
+        long from = 0;
+        long to = 0;
+        for (int i = 0; i < rows.length; i++) {
+            if (rows[i] < from || rows[i] >= to) {
+                next = Math.abs(Arrays.binarySearch(bounds, rows[i]) + 1);
+                from = next == 0 ? Long.MIN_VALUE : bounds[next - 1];
+                to = boundAt(next);
+            }
+            found[count] = i;
+            count += next & 1;
+        }
+        return Arrays.copyOf(found, count);
+    }
+
     public boolean isEmpty() {
         return bounds.length == 0;
     }

@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 
 /** Finds rows with equal hashes in bounded memory. If the rows don't fit, each of several passes takes a share of the hashes. */
 final class HashJoin {
-    private static final int BYTES_PER_ROW = 32;
+    private static final int BYTES_PER_ROW = 33;
     private static final int END = -1;
 
     private final long rowsPerPass;
@@ -104,6 +104,9 @@ final class HashJoin {
     /** For each hash, its rows that have no pair yet. Rows are numbered from 1. */
     private static final class Chains {
         private final HashTable heads;
+        /** Two bits of one word for each hash. It fits into a cache, and answers for most rows that have no pair. */
+        private final long[] filter;
+
         private int[] positions;
         /** Until they are linked, the slot of each row. */
         private int[] next;
@@ -116,6 +119,7 @@ final class HashJoin {
 
         Chains(int expected) {
             heads = new HashTable(expected);
+            filter = new long[1 + expected / Long.BYTES];
             positions = new int[expected + expected / 100 + 2];
             next = new int[positions.length];
         }
@@ -125,9 +129,18 @@ final class HashJoin {
                 positions = Arrays.copyOf(positions, count + count / 2);
                 next = Arrays.copyOf(next, positions.length);
             }
+            filter[word(high)] |= bits(high);
             positions[count] = position;
             next[count] = heads.slot(high, low);
             heads.put(next[count], high, low, END);
+        }
+
+        private int word(long high) {
+            return (int) (((high >>> Integer.SIZE) * filter.length) >>> Integer.SIZE);
+        }
+
+        private static long bits(long high) {
+            return (1L << high) | (1L << (high >>> Byte.SIZE));
         }
 
         void link() {
@@ -149,6 +162,9 @@ final class HashJoin {
         }
 
         boolean take(long high, long low, boolean onlyOne, Positions paired) {
+            if ((~filter[word(high)] & bits(high)) != 0) {
+                return false;
+            }
             int slot = heads.slot(high, low);
             int row = heads.get(slot);
             if (row <= 0) {

@@ -1,5 +1,6 @@
 package io.landfall.engine.history.rows;
 
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.rows.CellType.Kind;
 import java.io.IOException;
@@ -11,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.parquet.HadoopReadOptions;
+import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReadStoreImpl;
 import org.apache.parquet.example.DummyRecordConverter;
@@ -22,7 +25,6 @@ import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.PrimitiveType;
-import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 
 /** Streams a part as blocks. Only the columns that are used are read. It throws as {@link PartInput#decode} does. */
 final class PartReader implements AutoCloseable {
@@ -56,24 +58,39 @@ final class PartReader implements AutoCloseable {
         return rows() * schema.getFieldCount();
     }
 
-    /** A block is valid until the consumer returns. */
-    void each(Consumer<Block> consumer) {
+    /** A block is valid until the consumer returns. The values of other rows are skipped. */
+    void each(RowSet wanted, Consumer<Block> consumer) {
         for (int group = 0; group < reader.getRowGroups().size(); group++) {
-            each(group, consumer);
+            each(group, wanted, consumer);
         }
     }
 
-    /** The same for one row group. */
+    /** The same for all rows of one row group. */
     void each(int group, Consumer<Block> consumer) {
+        each(group, RowSet.ALL, consumer);
+    }
+
+    private void each(int group, RowSet wanted, Consumer<Block> consumer) {
         long rows = reader.getRowGroups().get(group).getRowCount();
-        Map<String, Cursor> cursors = new HashMap<>();
+        Map<String, ColumnCursor> cursors = new HashMap<>();
+        Function<String, ColumnCursor> cursor = name -> cursors.computeIfAbsent(name, any -> cursor(group, name));
         for (long next = 0; next < rows; next += BLOCK_ROWS) {
             long from = next;
             int size = (int) Math.min(BLOCK_ROWS, rows - from);
-            consumer.accept(new Block(size, names, name -> {
-                Cursor cursor = cursors.computeIfAbsent(name, any -> input.decode(() -> open(group, name)));
-                return input.decode(() -> cursor.read(from, size));
-            }));
+            Block all = new Block(size, names, name -> cursor.apply(name).read(from, size));
+            if (wanted.equals(RowSet.ALL)) {
+                consumer.accept(all);
+                continue;
+            }
+            int[] some = wanted.indexesIn(all.rowNumbers());
+            if (some.length > 0) {
+                consumer.accept(new Block(
+                        some.length,
+                        names,
+                        name -> name.equals(Block.ROW)
+                                ? all.fetch(name).select(some)
+                                : cursor.apply(name).read(from, some)));
+            }
         }
     }
 
@@ -84,7 +101,7 @@ final class PartReader implements AutoCloseable {
     /** All rows, by the key of their generation. */
     Map<String, List<Block>> byFile() {
         Map<String, List<Block>> files = new HashMap<>();
-        each(block -> {
+        each(RowSet.ALL, block -> {
             Cells ids = block.fetch(FILE_ID);
             long[] generations = block.fetch(GENERATION).numbers;
             int from = 0;
@@ -104,8 +121,8 @@ final class PartReader implements AutoCloseable {
 
     /** Finds the rows of each generation in a row group, without a copy of each row's id. */
     void eachFile(int group, PartColumns.FileRows files) {
-        ColumnReader ids = input.decode(() -> open(group, FILE_ID)).values;
-        ColumnReader generations = input.decode(() -> open(group, GENERATION)).values;
+        ColumnReader ids = input.decode(() -> open(group, FILE_ID));
+        ColumnReader generations = input.decode(() -> open(group, GENERATION));
         long rows = reader.getRowGroups().get(group).getRowCount();
         for (int from = 0; from < rows; ) {
             Binary id = ids.getBinary();
@@ -121,15 +138,31 @@ final class PartReader implements AutoCloseable {
         }
     }
 
-    private Cursor open(int group, String name) throws IOException {
+    private MessageType request(String name) {
         MessageType one = new MessageType(schema.getName(), schema.getType(name));
         reader.setRequestedSchema(one);
-        return new Cursor(new ColumnReadStoreImpl(
+        return one;
+    }
+
+    private ColumnCursor cursor(int group, String name) {
+        return input.decode(() -> {
+            ColumnDescriptor column = request(name).getColumns().get(0);
+            return new ColumnCursor(
+                    input,
+                    column,
+                    typeOf(column.getPrimitiveType()),
+                    reader.readRowGroup(group).getPageReader(column));
+        });
+    }
+
+    private ColumnReader open(int group, String name) throws IOException {
+        MessageType one = request(name);
+        return new ColumnReadStoreImpl(
                         reader.readRowGroup(group),
                         new DummyRecordConverter(one).getRootConverter(),
                         one,
                         reader.getFileMetaData().getCreatedBy())
-                .getColumnReader(one.getColumns().get(0)));
+                .getColumnReader(one.getColumns().get(0));
     }
 
     private static CellType typeOf(PrimitiveType type) {
@@ -148,50 +181,6 @@ final class PartReader implements AutoCloseable {
             case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 -> Kind.TEXT;
         };
         return new CellType(kind, 0);
-    }
-
-    /** A place in one column of a row group. */
-    private static final class Cursor {
-        private final ColumnReader values;
-        private long position;
-
-        Cursor(ColumnReader values) {
-            this.values = values;
-        }
-
-        Cells read(long from, int size) {
-            int defined = values.getDescriptor().getMaxDefinitionLevel();
-            for (; position < from; position++) {
-                if (values.getCurrentDefinitionLevel() == defined) {
-                    values.skip();
-                }
-                values.consume();
-            }
-            PrimitiveType type = values.getDescriptor().getPrimitiveType();
-            Cells cells = new Cells(typeOf(type), size);
-            for (int row = 0; row < size; row++) {
-                if (values.getCurrentDefinitionLevel() == defined) {
-                    take(type.getPrimitiveTypeName(), cells, row);
-                } else {
-                    cells.missing[row] = true;
-                }
-                values.consume();
-            }
-            position += size;
-            return cells;
-        }
-
-        private void take(PrimitiveTypeName type, Cells cells, int row) {
-            switch (type) {
-                case INT32 -> cells.numbers[row] = values.getInteger();
-                case INT64 -> cells.numbers[row] = values.getLong();
-                case DOUBLE -> cells.numbers[row] = Double.doubleToRawLongBits(values.getDouble());
-                case FLOAT -> cells.numbers[row] = Double.doubleToRawLongBits(values.getFloat());
-                case BOOLEAN -> cells.numbers[row] = values.getBoolean() ? 1 : 0;
-                case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 ->
-                    cells.setText(row, values.getBinary().getBytesUnsafe());
-            }
-        }
     }
 
     @Override

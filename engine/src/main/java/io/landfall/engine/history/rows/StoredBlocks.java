@@ -41,6 +41,7 @@ final class StoredBlocks {
     private final Map<String, String> damage = new HashMap<>();
     private final Recent<String, Map<String, List<Part>>> units;
     private final Recent<String, Map<String, List<Block>>> decoded;
+    private final SelectedRows selected;
     /** The keys of the damage that is a missing block, and the parts that have one. Each attempt to read such a part takes seconds. */
     private final Set<String> lost = new HashSet<>();
 
@@ -52,6 +53,7 @@ final class StoredBlocks {
         this.shape = shape;
         this.units = new Recent<>(memory / 4);
         this.decoded = new Recent<>(memory);
+        this.selected = new SelectedRows(memory / 2);
     }
 
     void arriving(LedgerEntry entry, Optional<RowSummary> summary) {
@@ -78,11 +80,13 @@ final class StoredBlocks {
         arriving.remove(stored.file().key());
         summaries.remove(stored.file().key());
         decoded.clear();
+        selected.clear();
     }
 
     /** Damaged parts may have been restored. */
     void retry() {
         damage.clear();
+        selected.clear();
     }
 
     /** Takes a missing block of some rows as damage, and no longer those of others. */
@@ -142,21 +146,22 @@ final class StoredBlocks {
     }
 
     void each(Stored stored, RowSet rows, Consumer<Block> consumer) throws IOException {
-        if (rows.equals(RowSet.ALL)) {
-            each(stored, consumer);
-        } else if (!rows.isEmpty()) {
-            each(stored, block -> {
-                long[] numbers = block.rowNumbers();
-                Block some = block.where(row -> rows.contains(numbers[row]));
-                if (some.size() > 0) {
-                    consumer.accept(some);
-                }
-            });
+        if (rows.isEmpty() || damage(stored).isPresent() || selected.each(stored, rows, consumer)) {
+            return;
+        }
+        SelectedRows.Copy copy = selected.copy(stored, rows);
+        read(stored, rows, consumer.andThen(copy::add));
+        if (damage(stored).isEmpty()) {
+            copy.keep();
         }
     }
 
     /** The order is always the same. After SQL it need not be that of the row numbers. */
     void each(Stored stored, Consumer<Block> consumer) throws IOException {
+        read(stored, RowSet.ALL, consumer);
+    }
+
+    private void read(Stored stored, RowSet rows, Consumer<Block> consumer) throws IOException {
         if (stored.rows() == 0 || damage(stored).isPresent()) {
             return;
         }
@@ -167,7 +172,7 @@ final class StoredBlocks {
                     giveUp(stored, known);
                     return;
                 }
-                each(part, stored.file().key(), consumer);
+                each(part, stored.file().key(), rows, consumer);
             } catch (DamagedPartException e) {
                 damage.put(stored.file().key(), String.valueOf(e.getMessage()));
                 return;
@@ -179,12 +184,12 @@ final class StoredBlocks {
         }
     }
 
-    private void each(Part part, String key, Consumer<Block> consumer) throws IOException {
+    private void each(Part part, String key, RowSet rows, Consumer<Block> consumer) throws IOException {
         Map<String, List<Block>> files = decoded.get(part.path()).orElse(null);
         if (files == null) {
             try (PartReader reader = new PartReader(hdfs, part.path())) {
                 if (reader.rows() == part.rows() && reader.cells() > MAX_KEPT_CELLS) {
-                    reader.each(consumer);
+                    reader.each(rows, consumer);
                     return;
                 }
                 files = reader.byFile();
@@ -201,7 +206,7 @@ final class StoredBlocks {
         if (blocks.stream().mapToLong(Block::size).sum() != part.rows()) {
             throw new DamagedPartException(part.path());
         }
-        blocks.forEach(consumer);
+        SelectedRows.each(blocks, rows, consumer);
     }
 
     private List<Part> parts(Stored stored) throws IOException {
