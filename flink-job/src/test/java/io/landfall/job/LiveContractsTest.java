@@ -364,23 +364,23 @@ class LiveContractsTest {
                               - {name: day, logicalType: integer, required: true, primaryKey: true}
                               - {name: place, logicalType: string, required: true, primaryKey: true}
                         """.getBytes(StandardCharsets.UTF_8))), "test");
-        String rows = IntStream.rangeClosed(1, 3_000)
-                .mapToObj(row -> "c" + (row == 2_999 ? 5 : row) + "," + row % 1_000 + ",p" + row / 1_000 + "\n")
+        String rows = IntStream.rangeClosed(1, 60)
+                .mapToObj(row -> "c" + (row == 59 ? 5 : row) + "," + row % 20 + ",p" + row / 20 + "\n")
                 .collect(Collectors.joining("", "code,day,place\n", ",7,p0\n,1,x\nc9,bad,y\n"));
         job.drop("keys", "a.csv", rows.getBytes(StandardCharsets.UTF_8));
         job.drop("keys", "b.csv", rows.replace("c9,bad,y", "c9,7,y").getBytes(StandardCharsets.UTF_8));
 
         LedgerEntry entry = job.closed("keys", "a.csv", 1);
-        assertThat(entry.ranges()).hasSizeGreaterThan(100);
+        assertThat(entry.parts(Part.Kind.CURATED)).hasSizeGreaterThan(5);
         assertThat(entry.rejectsByRule()).isEqualTo(Map.of("code:unique", 1L, "day:unique", 1L, "day:type", 1L));
-        assertThat(entry.rows().stored()).isEqualTo(3_000);
+        assertThat(entry.rows().stored()).isEqualTo(60);
         assertThat(job.closed("keys", "b.csv", 1).rejectsByRule())
                 .isEqualTo(Map.of("code:unique", 2L, "day:unique", 1L));
         assertThat(RunningJob.query("SELECT _row, reason FROM " + job.parquet(entry, Part.Kind.QUARANTINE)
                         + " WHERE rule = 'unique' ORDER BY _row"))
                 .containsExactly(
-                        "2999|'code': line 6 has the same, and it must be unique",
-                        "3001|'day', 'place': line 8 has the same, and it must be unique");
+                        "59|'code': line 6 has the same, and it must be unique",
+                        "61|'day', 'place': line 8 has the same, and it must be unique");
     }
 
     private static void dropIntoInbox(String name, String content) throws IOException {

@@ -26,7 +26,7 @@ public record FileRules(
         UnusualFile unusual,
         List<String> delivery) {
 
-    /** More rows of a file can't be checked for equal keys. */
+    /** The most rows of a file with keys in releases 1.0 and 1.1. It no longer applies. */
     public static final long MOST_ROWS_WITH_KEYS = 5_000_000;
 
     /** No rules. */

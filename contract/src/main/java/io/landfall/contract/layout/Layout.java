@@ -154,6 +154,11 @@ public final class Layout {
         return "curated/%s/%s/.%s-r%05d.typed.tmp".formatted(unit.dataset(), date, unit.id(), split);
     }
 
+    /** Hashes of the values that a key has in a split. They are removed when the splits of the file are compared. */
+    public static String keys(UnitRef unit, LocalDate date, int split, int key) {
+        return "curated/%s/%s/.%s-r%05d.key%d.tmp".formatted(unit.dataset(), date, unit.id(), split, key);
+    }
+
     /** A further table that SQL made of a unit's file. */
     public static String table(UnitRef unit, LocalDate date, int part, String table) {
         return TABLES + "/" + part(unit, date, part) + "." + table + ".parquet";

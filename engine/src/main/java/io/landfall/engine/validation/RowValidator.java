@@ -3,6 +3,7 @@ package io.landfall.engine.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.key.SeenKeys;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.validation.RejectedRow.Fault;
 import io.landfall.engine.validation.RowViolations.Violation;
@@ -122,8 +123,10 @@ public final class RowValidator {
                 vector.markAllMissing();
             }
         }
-        keys.check(batch, scratch.columns, broken);
-        return typed(batch);
+        Optional<SeenKeys> ofSplit = keys.check(batch, scratch.columns, broken);
+        TypedBatch typed = typed(batch);
+        ofSplit.ifPresent(typed::handOn);
+        return typed;
     }
 
     /** The same rules for single cells. */

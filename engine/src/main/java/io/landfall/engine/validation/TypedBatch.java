@@ -1,8 +1,10 @@
 package io.landfall.engine.validation;
 
+import io.landfall.engine.key.SeenKeys;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.parsing.RangeContext;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A validated batch: typed columns, a selection of the valid rows, and the rejected rows with reasons. Preprocessing
@@ -21,6 +23,7 @@ public final class TypedBatch {
     private int selected;
     private int skipped;
     private Findings findings = Findings.NONE;
+    private Optional<SeenKeys> keys = Optional.empty();
 
     TypedBatch(
             RangeContext context,
@@ -56,6 +59,15 @@ public final class TypedBatch {
 
     void found(Findings seen) {
         findings = findings.plus(seen);
+    }
+
+    /** The keys of the split, if it ends here and its file has further splits. The caller closes them. */
+    public Optional<SeenKeys> keys() {
+        return keys;
+    }
+
+    void handOn(SeenKeys seen) {
+        keys = Optional.of(seen);
     }
 
     /** The range that the rows come from. */

@@ -3,89 +3,132 @@ package io.landfall.engine.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.ledger.RowPlace;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.key.KeyPositions;
+import io.landfall.engine.key.SeenKeys;
+import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.SliceBatch;
-import io.landfall.format.text.EightBytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds rows whose key an earlier valid row of the same file has. One task sees all rows of a file in their order. Keys are
- * kept as hashes of 96 bits, so that two different keys never meet in practice.
+ * Finds rows whose key an earlier valid row of the same file and split has. A split with only some ranges of a file hands its keys
+ * on, and sealing compares them with those of the others.
  */
 final class UniqueKeys {
     static final String RULE = "unique";
-    private static final long FACTOR = 0x9E3779B97F4A7C15L;
-    private static final long OTHER_FACTOR = 0xC2B2AE3D27D4EB4FL;
 
+    private final List<List<String>> declared;
     private final List<Key> keys = new ArrayList<>();
+    private final BatchKeys hashes = new BatchKeys();
 
     /** For rows of the batch that repeat a key what is wrong with them. */
     private final Map<Integer, Message> reasons = new HashMap<>();
 
-    /**
-     * Lines are kept as positions that go on from table to table; those of a topic are offsets, which need more than 32
-     * bits. This has the first row of each table by its position.
-     */
-    private final NavigableMap<Long, RowPlace> tables = new TreeMap<>();
+    private SeenKeys seen;
 
-    private int table = -1;
-    private long lineBefore;
-    private long lastPosition;
+    /** The first range that the split has of the file. */
+    private @Nullable RangeContext first;
 
-    /** Columns that form a key, by their places, and the keys of the file so far. */
-    private record Key(List<Integer> columns, String names, HashTable seen) {}
+    private long nextRow;
+
+    /** Columns that form a key, by their places. */
+    private record Key(List<Integer> columns, String names) {}
 
     UniqueKeys(List<Column> columns, List<List<String>> keys) {
+        this(columns, keys, new SeenKeys(keys));
+    }
+
+    /** Begins with the keys of earlier splits. */
+    UniqueKeys(List<Column> columns, List<List<String>> keys, SeenKeys earlier) {
+        this.declared = keys;
+        this.seen = earlier;
         List<String> names = columns.stream().map(Column::name).toList();
         for (List<String> key : keys) {
             String sources = key.stream()
                     .map(name -> "'" + columns.get(names.indexOf(name)).source() + "'")
                     .collect(Collectors.joining(", "));
-            this.keys.add(new Key(key.stream().map(names::indexOf).toList(), sources, new HashTable()));
+            this.keys.add(new Key(key.stream().map(names::indexOf).toList(), sources));
         }
     }
 
-    /** Checks the rows of a batch that break no other rule. A file begins with its row 1. */
-    void check(SliceBatch batch, List<ColumnVector> vectors, RowViolations broken) {
-        if (keys.isEmpty() || batch.rows() == 0) {
-            return;
+    /**
+     * Checks the rows of a batch that break no other rule.
+     *
+     * @return the keys of the split, if it ends here and its file has further splits
+     * @throws UncheckedIOException if keys can't be spilled to the local disk
+     */
+    Optional<SeenKeys> check(SliceBatch batch, List<ColumnVector> vectors, RowViolations broken) {
+        if (keys.isEmpty()) {
+            return Optional.empty();
         }
+        try {
+            RangeContext context = batch.context();
+            boolean hasStart = begin(batch).range().index() == 0;
+            if (batch.rows() > 0) {
+                checkRows(batch, vectors, broken);
+            }
+            if (batch.isLast() && hasStart && context.isLastOfFile()) {
+                end().close();
+            } else if (batch.isLast() && context.lastOfSplit() && context.split().count() > 1) {
+                return Optional.of(end());
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException("keys can't be written to " + System.getProperty("java.io.tmpdir"), e);
+        }
+    }
+
+    /** Drops the keys of a reading that was given up. Returns the first range of this one. */
+    private RangeContext begin(SliceBatch batch) throws IOException {
+        RangeContext context = batch.context();
+        if (first != null && (batch.firstRow() < nextRow || !first.split().equals(context.split()))) {
+            end().close();
+        }
+        nextRow = batch.firstRow() + batch.rows();
+        if (first == null) {
+            first = context;
+            // The only split may be that of a preview, which reads few of its rows.
+            for (int key = 0; key < keys.size() && context.split().count() > 1; key++) {
+                seen.positions(key).reserve(context.range().rows());
+            }
+        }
+        return first;
+    }
+
+    private SeenKeys end() {
+        SeenKeys ended = seen;
+        seen = new SeenKeys(declared);
+        first = null;
+        return ended;
+    }
+
+    private void checkRows(SliceBatch batch, List<ColumnVector> vectors, RowViolations broken) throws IOException {
         reasons.clear();
-        if (batch.firstRow() == 1) {
-            keys.forEach(key -> key.seen().clear());
-            tables.clear();
-            lastPosition = 0;
-        }
-        if (tables.isEmpty() || batch.context().range().entry() != table) {
-            table = batch.context().range().entry();
-            tables.put(lastPosition + 1, new RowPlace(batch.context().sheet(), batch.line(0)));
-            lineBefore = batch.line(0) - 1 - lastPosition;
-        }
-        lastPosition = batch.line(batch.rows() - 1) - lineBefore;
-        for (Key key : keys) {
-            for (int row = 0; row < batch.rows(); row++) {
-                if (!broken.contains(row) && isWhole(key, vectors, row)) {
-                    long earlier = key.seen()
-                            .put(
-                                    hash(key, vectors, row, FACTOR),
-                                    hash(key, vectors, row, OTHER_FACTOR),
-                                    batch.line(row) - lineBefore);
-                    if (earlier > 0) {
-                        reasons.put(
-                                row,
-                                Message.of("row.unique")
-                                        .with("columns", key.names())
-                                        .with(
-                                                "line",
-                                                line(earlier, batch.context().sheet())));
-                        broken.add(row, key.columns().get(0), RULE);
-                    }
+        String sheet = batch.context().sheet();
+        long lineBefore = seen.advance(
+                batch.context().range().entry(), new RowPlace(sheet, batch.line(0)), batch.line(batch.rows() - 1));
+        for (int index = 0; index < keys.size(); index++) {
+            Key key = keys.get(index);
+            List<ColumnVector> columns = key.columns().stream().map(vectors::get).toList();
+            hashes.begin(batch, lineBefore, columns, broken);
+            for (int column = 0; column < columns.size(); column++) {
+                hashes.add(columns.get(column), seen.order(index, column));
+            }
+            KeyPositions positions = seen.positions(index);
+            for (int n = 0; n < hashes.size(); n++) {
+                long earlier = positions.put(hashes.hash(n), hashes.rest(n));
+                if (earlier > 0) {
+                    reasons.put(
+                            hashes.row(n),
+                            Message.of("row.unique").with("columns", key.names()).with("line", line(earlier, sheet)));
+                    broken.add(hashes.row(n), key.columns().get(0), RULE);
                 }
             }
         }
@@ -93,110 +136,12 @@ final class UniqueKeys {
 
     /** The line at a position: a number, or a message if it is on another sheet. */
     private Object line(long position, String sheet) {
-        Map.Entry<Long, RowPlace> first = Objects.requireNonNull(tables.floorEntry(position));
-        RowPlace place = new RowPlace(first.getValue().sheet(), first.getValue().line() + position - first.getKey());
+        RowPlace place = seen.place(position);
         return place.sheet().equals(sheet) ? place.line() : place.inWords();
     }
 
     /** What is wrong with a row that repeats a key. */
     Message reason(int row) {
         return reasons.getOrDefault(row, Message.NONE);
-    }
-
-    /** Missing values are never the same. */
-    private static boolean isWhole(Key key, List<ColumnVector> vectors, int row) {
-        for (int column : key.columns()) {
-            if (vectors.get(column).isMissing(row)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static long hash(Key key, List<ColumnVector> vectors, int row, long factor) {
-        long hash = factor;
-        for (int column : key.columns()) {
-            ColumnVector vector = vectors.get(column);
-            if (vector instanceof ColumnVector.Longs longs) {
-                hash = mixed(hash, longs.value(row), factor);
-            } else if (vector instanceof ColumnVector.Doubles doubles) {
-                hash = mixed(hash, Double.doubleToLongBits(doubles.value(row) + 0.0), factor); // -0.0 is 0.0
-            } else {
-                ColumnVector.Texts texts = (ColumnVector.Texts) vector;
-                int at = texts.start(row);
-                int end = at + texts.length(row);
-                hash = mixed(hash, texts.length(row), factor);
-                for (; at + Long.BYTES <= end; at += Long.BYTES) {
-                    hash = mixed(hash, EightBytes.at(texts.bytes(), at), factor);
-                }
-                if (at < end) {
-                    hash = mixed(hash, EightBytes.upToSeven(texts.bytes(), at, end - at), factor);
-                }
-            }
-        }
-        return hash;
-    }
-
-    private static long mixed(long hash, long value, long factor) {
-        long one = (hash ^ value) * factor;
-        return (one ^ (one >>> 32) ^ Math.multiplyHigh(hash ^ value, factor)) + factor;
-    }
-
-    /** Rows by the hashes of their keys, with open addressing. */
-    private static final class HashTable {
-        private static final int LEAST = 1 << 10;
-        private static final long ROW = 0xFFFF_FFFFL;
-
-        private long[] hashes = new long[LEAST];
-
-        /** The upper half has more of the hash, the lower half the row. */
-        private long[] rows = new long[LEAST];
-
-        private int size;
-
-        void clear() {
-            hashes = new long[LEAST];
-            rows = new long[LEAST];
-            size = 0;
-        }
-
-        /** Gives the row that has the key already, or keeps it and gives 0. */
-        long put(long hash, long more, long row) {
-            if (3L * size >= 2L * hashes.length) {
-                grow();
-            }
-            long value = (more & ~ROW) | row;
-            int at = place(hash, value);
-            if (rows[at] != 0) {
-                return rows[at] & ROW;
-            }
-            hashes[at] = hash;
-            rows[at] = value;
-            size++;
-            return 0;
-        }
-
-        private int place(long hash, long value) {
-            int mask = hashes.length - 1;
-            int at = (int) (hash ^ (hash >>> 32)) & mask;
-            while (rows[at] != 0 && (hashes[at] != hash || ((rows[at] ^ value) & ~ROW) != 0)) {
-                at = (at + 1) & mask;
-            }
-            return at;
-        }
-
-        private void grow() {
-            long[] oldHashes = hashes;
-            long[] oldRows = rows;
-            hashes = new long[oldHashes.length * 2];
-            rows = new long[oldRows.length * 2];
-            for (int i = 0; i < oldRows.length; i++) {
-                if (oldRows[i] != 0) {
-                    int at = place(oldHashes[i], oldRows[i]);
-                    hashes[at] = oldHashes[i];
-                    rows[at] = oldRows[i];
-                }
-            }
-        }
     }
 }

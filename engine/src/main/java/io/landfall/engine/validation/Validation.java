@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Spelling;
 import io.landfall.contract.reading.Table;
+import io.landfall.engine.key.SeenKeys;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.RangeContext;
@@ -17,6 +18,15 @@ import org.jspecify.annotations.Nullable;
 /** Validates each batch against the contract of its file, in the file's spelling. */
 public final class Validation {
     private @Nullable Compiled compiled;
+    private @Nullable SeenKeys earlier;
+
+    /** For any files and splits. */
+    public Validation() {}
+
+    /** For one split, which has these keys in common with earlier splits of its file. */
+    public Validation(SeenKeys earlier) {
+        this.earlier = earlier;
+    }
 
     /** Everything that the rules of a file depend on. */
     private record RulesKey(
@@ -68,11 +78,12 @@ public final class Validation {
     private Compiled compile(RulesKey key, RangeContext context) {
         DatasetContract contract = context.contract();
         List<Column> columns = context.columns();
+        List<List<String>> declared = contract.fileRules().keys();
         UniqueKeys keys = compiled != null
                         && context.range().entry() > 0
                         && compiled.key().contractSha256().equals(key.contractSha256())
                 ? compiled.keys()
-                : new UniqueKeys(columns, contract.fileRules().keys());
+                : new UniqueKeys(columns, declared, earlier == null ? new SeenKeys(declared) : earlier);
         List<WrittenColumn> written = columns.stream()
                 .map(column -> WrittenColumn.of(
                         contract,

@@ -62,7 +62,11 @@ final class ProcessClaims implements AutoCloseable {
         this.threads = threads;
         this.progress = progress;
         this.landing = new LandUnit(settings, hdfs, Clock.systemUTC());
-        this.sealing = new SealFiles(settings, hdfs, Clock.systemUTC());
+        this.sealing = new SealFiles(settings, hdfs, Clock.systemUTC(), this::keepSummary);
+    }
+
+    private void keepSummary(FileResult file) {
+        file.summary().ifPresent(summary -> summaries.put(file.file().key(), summary));
     }
 
     /** Returns when these claims, and all that follow from them, are closed. */
@@ -166,15 +170,12 @@ final class ProcessClaims implements AutoCloseable {
                 return sealing.fail(split.unit(), split.failure().get());
             }
         }
-        for (FileResult file : SealFiles.results(splits).values()) {
-            file.summary().ifPresent(summary -> summaries.put(file.file().key(), summary));
-        }
         while (true) {
             Optional<Claims> sealed = sealing.seal(splits.get(0), splits);
             if (sealed.isPresent()) {
                 return sealed.get();
             }
-            Thread.sleep(LOOK_AGAIN_MILLIS); // its SQL runs in another process
+            Thread.sleep(LOOK_AGAIN_MILLIS); // its keys are compared, or its SQL runs in another process
         }
     }
 

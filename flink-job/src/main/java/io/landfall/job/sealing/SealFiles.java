@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Seals the files of a unit whose splits are stored, or fails them. Not safe for several threads. */
@@ -34,8 +35,17 @@ public final class SealFiles implements AutoCloseable {
     private final WriteLedger ledger;
     private final FailUnit failing;
     private final SqlInBackground sql;
+    private final KeysInBackground keys;
+    private final Consumer<FileResult> onResult;
 
     public SealFiles(JobSettings settings, Hdfs hdfs, Clock clock) {
+        this(settings, hdfs, clock, result -> {});
+    }
+
+    /** Also passes on the final result of each file, before it is judged. */
+    public SealFiles(JobSettings settings, Hdfs hdfs, Clock clock, Consumer<FileResult> onResult) {
+        this.onResult = onResult;
+        this.keys = new KeysInBackground(hdfs);
         this.hdfs = hdfs;
         this.files = new JudgeFiles(hdfs);
         this.ledger = new WriteLedger(hdfs, clock);
@@ -45,7 +55,7 @@ public final class SealFiles implements AutoCloseable {
 
     /** Prepares for the unit of a split, while its others are on their way. */
     void expect(SplitDone done) {
-        if (isTyped(done)) {
+        if (!typed(done).isEmpty()) {
             sql.prepare(done.unit().dataset());
         }
     }
@@ -54,7 +64,7 @@ public final class SealFiles implements AutoCloseable {
      * Seals the unit of a split.
      *
      * @param known all of its splits
-     * @return its events, and the claims that follow; empty while its SQL runs or an earlier generation is open
+     * @return its events, and the claims that follow; empty while its keys are compared, its SQL runs or an earlier generation is open
      */
     public Optional<Claims> seal(SplitDone done, List<SplitDone> known) throws IOException {
         try {
@@ -75,6 +85,7 @@ public final class SealFiles implements AutoCloseable {
     }
 
     private Claims closed(UnitRef unit, List<LedgerEntry> entries) throws IOException {
+        keys.forget(unit);
         Claims following = CatchUp.one(hdfs, unit.dataset());
         return new Claims(
                 following.claims(),
@@ -88,7 +99,11 @@ public final class SealFiles implements AutoCloseable {
         }
         Manifest manifest = RecentManifests.read(hdfs, done.manifest());
         DatasetContract contract = files.contract(manifest);
-        Map<String, FileResult> results = results(known);
+        Optional<List<SplitDone>> checked = keys.checked(manifest, contract, known);
+        if (checked.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, FileResult> results = results(checked.get());
         if (contract.sql().isPresent()) {
             Optional<Map<String, FileResult>> computed = sql.results(manifest, contract, results);
             if (computed.isEmpty()) {
@@ -101,37 +116,33 @@ public final class SealFiles implements AutoCloseable {
                             (typed, any) -> after.plus(typed.findings()).plusFigures(typed.figures())));
         }
         Map<String, RowSummary> summaries = new HashMap<>();
-        results.forEach((id, result) -> result.summary().ifPresent(summary -> summaries.put(id, summary)));
+        results.forEach(
+                (id, result) -> result.summary().ifPresent(summary -> summaries.put(id, summary.validated(contract))));
+        results.values().forEach(onResult);
         Claims sealed = ledger.seal(done.unit(), files.entries(manifest, results), summaries);
         if (contract.sql().isPresent()) {
-            removeTyped(known);
+            removeTyped(checked.get());
         }
+        keys.forget(done.unit());
         return Optional.of(sealed);
     }
 
     /** Typed rows are of no use once SQL went over them. What a failure leaves of them here, the janitor removes. */
     private void removeTyped(List<SplitDone> known) throws IOException {
         for (SplitDone split : known) {
-            if (isTyped(split)) {
-                hdfs.delete(typed(split));
+            for (String part : typed(split)) {
+                hdfs.delete(part);
             }
         }
     }
 
-    private static String typed(SplitDone split) {
-        return Layout.typed(split.unit(), split.date(), split.split());
-    }
-
-    /** Whether SQL still has to go over its rows. */
-    private static boolean isTyped(SplitDone split) {
-        return split.files().stream()
-                .flatMap(file -> file.ranges().stream())
-                .flatMap(range -> range.parts().stream())
-                .anyMatch(part -> part.path().equals(typed(split)));
+    /** The parts that SQL still has to go over. Only they have {@linkplain Layout#typed temporary names}. */
+    private static List<String> typed(SplitDone split) {
+        return split.parts().filter(path -> path.endsWith(".tmp")).toList();
     }
 
     /** Results by file; those of a file in several splits come together. */
-    public static Map<String, FileResult> results(List<SplitDone> known) {
+    static Map<String, FileResult> results(List<SplitDone> known) {
         known.sort(Comparator.comparingInt(SplitDone::split));
         Map<String, FileResult> results = new HashMap<>();
         for (SplitDone split : known) {
@@ -144,6 +155,7 @@ public final class SealFiles implements AutoCloseable {
 
     @Override
     public void close() {
+        keys.close();
         sql.close();
     }
 }

@@ -3,10 +3,13 @@ package io.landfall.job.storage;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.ledger.Part;
+import io.landfall.engine.key.SplitKeys;
 import io.landfall.engine.storage.FileResult;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The parts of a split are durable and visible.
@@ -17,12 +20,39 @@ import java.util.Optional;
  * @param splits how many the unit has
  * @param files what became of each file of the split; none if the unit was sealed before, or can't be read
  * @param failure why the unit can't be read
+ * @param keys its keys, if its file has further splits
  */
 public record SplitDone(
-        UnitRef unit, LocalDate date, int split, int splits, List<FileResult> files, Optional<Failure> failure) {
+        UnitRef unit,
+        LocalDate date,
+        int split,
+        int splits,
+        List<FileResult> files,
+        Optional<Failure> failure,
+        Optional<SplitKeys> keys) {
     /** Copies the list. */
     public SplitDone {
         files = List.copyOf(files);
+    }
+
+    /** Without keys. */
+    public SplitDone(
+            UnitRef unit, LocalDate date, int split, int splits, List<FileResult> files, Optional<Failure> failure) {
+        this(unit, date, split, splits, files, failure, Optional.empty());
+    }
+
+    /** The same split with another result. */
+    public SplitDone with(List<FileResult> otherFiles, Optional<SplitKeys> otherKeys) {
+        return new SplitDone(unit, date, split, splits, otherFiles, failure, otherKeys);
+    }
+
+    /** The paths of its parts, each once. */
+    public Stream<String> parts() {
+        return files.stream()
+                .flatMap(file -> file.ranges().stream())
+                .flatMap(range -> range.parts().stream())
+                .map(Part::path)
+                .distinct();
     }
 
     /** Key that brings the splits of a unit together. */

@@ -5,6 +5,7 @@ import io.landfall.engine.parsing.UnitSplit;
 import io.landfall.engine.storage.FileResult;
 import io.landfall.engine.storage.QuarantinePart;
 import io.landfall.engine.storage.RowGroupPool;
+import io.landfall.engine.storage.StoreKeys;
 import io.landfall.engine.storage.StoredSplit;
 import io.landfall.engine.storage.WriteBehind;
 import io.landfall.engine.validation.TypedBatch;
@@ -44,7 +45,7 @@ public final class StoreSplits {
         }
         List<FileResult> files = open.finish();
         open = null;
-        return Optional.of(done(range, files));
+        return Optional.of(done(range, files).with(files, StoreKeys.of(batch, writes)));
     }
 
     private static SplitDone done(RangeContext range, List<FileResult> files) {

@@ -1,5 +1,7 @@
 package io.landfall.engine.history.rows;
 
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.history.Rules;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +59,13 @@ public record RowSummary(String contract, List<Month> months, Optional<Keys> key
                 Stream.concat(months.stream(), other.months.stream()).toList(),
                 keys.flatMap(own -> other.keys.map(own::plus)),
                 delivery.flatMap(own -> other.delivery.map(own::plus)));
+    }
+
+    /** The same when validation has rejected the rows that repeat a key, in all splits of the file. */
+    public RowSummary validated(DatasetContract by) {
+        return keys.filter(own -> !own.distinct() && SummariseRows.isKeyValidated(new Rules(by)))
+                .map(own -> new RowSummary(contract, months, Optional.of(new Keys(own.bounds(), true)), delivery))
+                .orElse(this);
     }
 
     long rows() {

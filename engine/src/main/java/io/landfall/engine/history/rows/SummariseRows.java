@@ -1,6 +1,7 @@
 package io.landfall.engine.history.rows;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.history.Rules;
 import io.landfall.engine.validation.TypedBatch;
 import java.util.List;
 import java.util.Optional;
@@ -53,14 +54,18 @@ public final class SummariseRows {
 
     /** Of the batches. Empty if it is large, or if SQL will make other rows of these. */
     public Optional<RowSummary> result() {
-        // Validation has rejected the rows that repeat a key.
-        RowSummary summary = summary(contract.preprocess().isEmpty()
-                && contract.fileRules().keys().contains(shape.rules().key()));
+        RowSummary summary = summary(isKeyValidated(shape.rules()));
         int sums = 0;
         for (RowSummary.Month month : summary.months()) {
             sums += 1 + month.sums().size();
         }
         return contract.sql().isEmpty() && sums <= MAX_PASSED_SUMS ? Optional.of(summary) : Optional.empty();
+    }
+
+    /** Whether validation rejects the rows that repeat the key of these rules. */
+    static boolean isKeyValidated(Rules rules) {
+        return rules.contract().preprocess().isEmpty()
+                && rules.contract().fileRules().keys().contains(rules.key());
     }
 
     RowSummary summary() {

@@ -2,7 +2,6 @@ package io.landfall.job.landing.unit;
 
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.layout.Layout;
@@ -14,6 +13,7 @@ import io.landfall.contract.sender.Senders;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.key.SharedKeys;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
@@ -127,10 +127,8 @@ final class ExamineFile {
 
     private static void checkRows(Inspection inspection, DatasetContract contract) throws UnreadableFileException {
         long rows = inspection.ranges().stream().mapToLong(RecordRange::rows).sum();
-        if (rows > FileRules.MOST_ROWS_WITH_KEYS && !contract.fileRules().keys().isEmpty()) {
-            throw new UnreadableFileException(
-                    "too-many-rows",
-                    Message.of("file.many-keys").with("rows", rows).with("max", FileRules.MOST_ROWS_WITH_KEYS));
+        if (!contract.fileRules().keys().isEmpty()) {
+            SharedKeys.checkRows(rows, SharedKeys.MAX_ROWS);
         }
     }
 

@@ -199,8 +199,10 @@ public final class LandUnit {
         Examined unit = examined(claim, claimed, copied);
         DatasetContract contract = unit.contract();
         List<LandedFile> files = landed(unit);
-        boolean hasKeys = !contract.fileRules().keys().isEmpty();
-        List<Split> splits = PlanSplits.of(files, rangeBytes, contract.format(), hasKeys);
+        // After a rollback, release 1.1 would not compare the keys of different splits.
+        boolean wholeFiles =
+                !contract.fileRules().keys().isEmpty() && !Commits.of(hdfs).isInForce();
+        List<Split> splits = PlanSplits.of(files, rangeBytes, contract.format(), wholeFiles);
         Optional<SqlInputs> sql = contract.sql().isPresent()
                 ? Optional.of(SqlInputs.now(contract.sql().get(), hdfs))
                 : Optional.empty();

@@ -1,0 +1,48 @@
+package io.landfall.job;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class ManyKeysTest {
+    private static final long PRIME = 5_000_011;
+    private static final String CONTRACT = """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: parcels
+            version: 1.0.0
+            status: active
+            schema:
+              - name: rows
+                properties:
+                  - {name: id, logicalType: integer, primaryKey: true}
+                  - {name: turn, logicalType: integer, transformLogic: turn * 2}
+            """;
+
+    @Test
+    void givesSqlTheFirstRowOfEachOfMillionsOfShuffledKeys(@TempDir Path folder, @TempDir Path scratch)
+            throws Exception {
+        try (Writer out = Files.newBufferedWriter(folder.resolve("a.csv"))) {
+            out.write("id,turn\n");
+            for (long n = 0; n < PRIME + 3_000; n++) {
+                out.write(n * 1_234_567 % PRIME + "," + (1 + n / PRIME) + "\n");
+            }
+        }
+
+        try (DirectRun run = new DirectRun(folder, CONTRACT.getBytes(UTF_8), scratch)) {
+            assertThat(run.rows("count(*), sum(id), max(turn)"))
+                    .containsExactly(PRIME + "|" + PRIME * (PRIME - 1) / 2 + "|2");
+        }
+        try (Stream<Path> files = Files.walk(scratch)) {
+            assertThat(files).noneMatch(file -> file.toString().endsWith(".tmp"));
+        }
+    }
+}
