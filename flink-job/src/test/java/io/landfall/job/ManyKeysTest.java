@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
 class ManyKeysTest {
     private static final long PRIME = 5_000_011;
     private static final String CONTRACT = """
@@ -28,6 +27,25 @@ class ManyKeysTest {
             """;
 
     @Test
+    void sealsTheFirstRowOfEachKeyOfAFileWithTwoSplits(@TempDir Path folder, @TempDir Path scratch) throws Exception {
+        String contract = CONTRACT.replace(", transformLogic: turn * 2", "") + "      - {name: note, logicalType: string}\n";
+        try (Writer out = Files.newBufferedWriter(folder.resolve("a.csv"))) {
+            out.write("id,turn,note\n");
+            for (int n = 0; n < 70_010; n++) {
+                out.write(n % 70_000 + "," + (1 + n / 70_000) + "," + "x".repeat(500) + "\n");
+            }
+        }
+
+        try (DirectRun run = new DirectRun(folder, contract.getBytes(UTF_8), scratch)) {
+            assertThat(run.rows("count(*), max(turn)")).containsExactly("70000|1");
+        }
+        try (Stream<Path> files = Files.walk(scratch.resolve("store/curated"))) {
+            assertThat(files.filter(Files::isRegularFile)).hasSize(2);
+        }
+    }
+
+    @Test
+    @Tag("long")
     void givesSqlTheFirstRowOfEachOfMillionsOfShuffledKeys(@TempDir Path folder, @TempDir Path scratch)
             throws Exception {
         try (Writer out = Files.newBufferedWriter(folder.resolve("a.csv"))) {
