@@ -135,7 +135,6 @@ final class LinkedOffices {
             return folders.flatMap(each -> Stream.of(
                                     Objects.requireNonNullElse(each.toFile().list(), new String[] {""}))
                             .map(name -> each.getFileName() + "/" + name))
-                    .filter(name -> !name.endsWith(".whole"))
                     .sorted()
                     .toList();
         }

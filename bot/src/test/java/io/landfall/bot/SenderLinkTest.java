@@ -11,6 +11,7 @@ import io.landfall.chat.Browser;
 import io.landfall.chat.room.Room;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ContractStore;
@@ -145,7 +146,7 @@ class SenderLinkTest {
     }
 
     @Test
-    void takesThirtyFilesAnHourAndRemovesTheirMarkersLater() throws Exception {
+    void takesThirtyFilesAnHourAndRemovesLeftoversLater() throws Exception {
         for (int n = 0; n < 30; n++) {
             assertThat(put(n + ".csv", "", "x").statusCode()).isEqualTo(201);
             offices.lone.clock.pass(Duration.ofMinutes(1));
@@ -156,7 +157,8 @@ class SenderLinkTest {
         assertThat(put("more.csv", "", "x").statusCode()).isEqualTo(201);
 
         File north = folder.resolve("inbox/climate-daily/North").toFile();
-        assertThat(north.list()).hasSize(62);
+        assertThat(north.list()).hasSize(31);
+        Files.createFile(north.toPath().resolve(InboxNames.wholeMarker("0.csv", 1)));
         Datasets datasets = new Datasets(offices.lone.database);
         datasets.follow(List.of(
                 new ContractStore(WebHdfsFiles.at(offices.hdfs.address(), URI.create("hdfs://127.0.0.1/landfall")))
@@ -164,7 +166,7 @@ class SenderLinkTest {
         new SenderInbox(
                         offices.lone.database,
                         new InboxFolder(
-                                folder.resolve("inbox"), "", dataset -> dataset, new FreeSpace(List.of()), any -> {}),
+                                folder.resolve("inbox"), "", dataset -> dataset, new FreeSpace(List.of()), (path, staged) -> {}),
                         Clock.offset(Clock.systemUTC(), Duration.ofMinutes(11)))
                 .removeLeftovers(datasets);
         assertThat(north.list()).hasSize(31).allMatch(name -> name.endsWith(".csv"));

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -35,17 +35,21 @@ public final class InboxFolder {
     private final String sentinel;
     private final UnaryOperator<String> folders;
     private final FreeSpace space;
-    private final Consumer<String> announce;
+    private final BiConsumer<String, Path> announce;
 
     /**
      * Puts files there.
      *
      * @param sentinel name of the file that proves that the inbox is mounted; empty if there is none
      * @param folders gives the folder of a dataset, and any other name as it is
-     * @param announce takes each folder that has got a file
+     * @param announce takes the future path and the present place of each complete file or folder
      */
     public InboxFolder(
-            Path inbox, String sentinel, UnaryOperator<String> folders, FreeSpace space, Consumer<String> announce) {
+            Path inbox,
+            String sentinel,
+            UnaryOperator<String> folders,
+            FreeSpace space,
+            BiConsumer<String, Path> announce) {
         this.announce = announce;
         this.space = space;
         this.folders = folders;
@@ -156,6 +160,7 @@ public final class InboxFolder {
             try (OutputStream out = Files.newOutputStream(part)) {
                 space.copy(content, out);
             }
+            announce(path, part);
             Files.move(
                     part,
                     folder.resolve(names[names.length - 1]),
@@ -164,14 +169,13 @@ public final class InboxFolder {
         } finally {
             Files.deleteIfExists(part);
         }
-        announce(path);
     }
 
-    /** Lets the job find a new file or folder at once. */
-    void announce(String path) {
+    /** Lets the job take a file or folder as soon as it is renamed to a path. */
+    void announce(String path, Path staged) {
         String place = place(path);
         if (Stream.of(place.split("/", -1)).noneMatch(InboxNames::isIgnored)) {
-            announce.accept(place.substring(0, Math.max(0, place.lastIndexOf('/'))));
+            announce.accept(place, staged);
         }
     }
 
@@ -180,7 +184,7 @@ public final class InboxFolder {
         return new CloudFolder(inbox);
     }
 
-    /** Removes what uploads left in a folder before a time: their markers, and parts of a process that was killed. */
+    /** Removes what uploads left in a folder before a time: the markers of release 1.1, and parts of a process that was killed. */
     void removeLeftovers(String folder, Instant before) throws IOException {
         if (lacks(folder)) {
             return;

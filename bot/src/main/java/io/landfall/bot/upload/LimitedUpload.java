@@ -25,10 +25,6 @@ public final class LimitedUpload extends InputStream {
         }
     }
 
-    long bytes() {
-        return bytes;
-    }
-
     @Override
     public int read() throws IOException {
         byte[] one = new byte[1];

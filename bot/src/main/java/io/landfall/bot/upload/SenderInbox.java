@@ -8,7 +8,6 @@ import io.landfall.bot.upload.RefusedUploadException.Reason;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.layout.CorrectionName;
-import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.sender.Sender;
 import io.landfall.contract.text.NameSpellings;
 import java.io.IOException;
@@ -100,10 +99,6 @@ public final class SenderInbox {
                     file.isData(),
                     generations,
                     clock.instant()));
-            String[] names = file.path().split("/", 2);
-            inbox.put(
-                    dataset + "/" + names[0] + "/" + InboxNames.wholeMarker(names[1], limited.bytes()),
-                    InputStream.nullInputStream());
             return file;
         } finally {
             uploading.remove(List.of(dataset, sender));

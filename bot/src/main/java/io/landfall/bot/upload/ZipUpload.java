@@ -157,8 +157,8 @@ final class ZipUpload {
         if (isNew) {
             inbox.markAsNew(path);
         }
+        inbox.announce(path, whole);
         Files.move(whole, inbox.resolve(path), StandardCopyOption.REPLACE_EXISTING);
-        inbox.announce(path);
     }
 
     private static void remove(Path folder) throws IOException {

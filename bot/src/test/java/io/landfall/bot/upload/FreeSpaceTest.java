@@ -41,7 +41,7 @@ class FreeSpaceTest {
     }
 
     private InboxFolder inbox(File... disks) {
-        return new InboxFolder(folder, "", name -> name, new FreeSpace(List.of(disks)), any -> {});
+        return new InboxFolder(folder, "", name -> name, new FreeSpace(List.of(disks)), (path, staged) -> {});
     }
 
     private static InputStream megabytes(int count) {

@@ -49,7 +49,7 @@ public final class InboxNames {
         return OF_THE_SYSTEM.contains(lower) || UNFINISHED.stream().anyMatch(lower::endsWith);
     }
 
-    /** The empty file beside a sender's upload that shows that it is whole at this length, so that it need not settle. */
+    /** The empty file that release 1.1 puts beside a sender's upload of this length. Later releases only remove it. */
     public static String wholeMarker(String name, long bytes) {
         return UPLOAD + FileRef.idOf("upload", bytes + " " + name) + ".whole";
     }

@@ -5,6 +5,7 @@ import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.NameSpellings;
+import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.inspection.ChecksumFile;
 import io.landfall.format.container.ZipDirectory;
 import io.landfall.format.source.RandomAccessBytes;
@@ -12,8 +13,10 @@ import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.FolderScan.Found;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.NoSuchFileException;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,11 @@ import java.util.Optional;
 final class FileCompleteness {
     private static final Duration UNREADABLE_UNTOLD = Duration.ofMinutes(1);
     private static final int MOST_COUNTED = 15;
+
+    /** Hashing a longer file would delay the scan, and save little: such a file is copied while it settles. */
+    private static final long MAX_HASHED_BYTES = 64L << 20;
+
+    private static final int BLOCK = 64 << 10;
     private static final Message NO_SPACE = Message.of("wait.space");
     private static final Message DISK_FULL = Message.of("wait.disk");
 
@@ -95,11 +103,54 @@ final class FileCompleteness {
             return;
         }
         AttachedFiles attached = attached(file.entry().name());
+        if (standing && !scan.isSettled(file.known()) && mayGetMore(attached)) {
+            return;
+        }
         if (standing && !isComplete(file, attached)) {
             return;
         }
         boolean lacks = !attached.missing().isEmpty() && !(standing && isInArchive(file, attached));
         checkAttached(file, attached, lacks);
+    }
+
+    /** Whether a companion or checksum file may follow at once: it is missing, or belongs to the version before. */
+    private boolean mayGetMore(AttachedFiles attached) {
+        return attached.missesChecksum()
+                || attached.companions().size() < rules.arrival().companions().size()
+                || attached.all().stream()
+                        .anyMatch(side -> KnownFileState.state(side.known()) == KnownFileState.REPORTED);
+    }
+
+    /** Reports a file before it has settled, if its checksum file proves that it is complete. */
+    void checkByChecksum(Found file) {
+        AttachedFiles attached = attached(file.entry().name());
+        if (KnownFileState.state(memory.get(rules.dataset(), file.key())) != KnownFileState.REPORTED
+                && file.entry().bytes() <= MAX_HASHED_BYTES
+                && rules.space() == FolderRules.Space.ENOUGH
+                && memory.hasRoom()
+                && scan.mayRead()
+                && !mayGetMore(attached)
+                && attached.companions().stream().allMatch(companion -> scan.isSettled(rules, companion.file()))
+                && matchesChecksum(file, attached)
+                && isComplete(file, attached)) {
+            report(file, attached);
+        }
+    }
+
+    private boolean matchesChecksum(Found file, AttachedFiles attached) {
+        try (SeekableByteChannel channel = scan.reading(() -> open(file))) {
+            String expected = checksum(file, attached).orElse("");
+            MessageDigest digest = Hashes.digest(expected.startsWith("md5:") ? "MD5" : "SHA-256");
+            ByteBuffer block = ByteBuffer.allocate(BLOCK);
+            while (scan.mayRead() && scan.reading(() -> channel.read(block.clear())) > 0) {
+                digest.update(block.flip());
+            }
+            return channel.position() == file.entry().bytes()
+                    && expected.substring(expected.indexOf(':') + 1).equalsIgnoreCase(Hashes.hex(digest));
+        } catch (IOException e) {
+            unreadable(file, e);
+            return false;
+        }
     }
 
     /**

@@ -230,8 +230,4 @@ public final class FolderRules {
     static boolean isArchive(String name) {
         return name.toLowerCase(Locale.ROOT).endsWith(".zip");
     }
-
-    boolean isOfSender(String path) {
-        return senders.ofFolder(path).isPresent();
-    }
 }

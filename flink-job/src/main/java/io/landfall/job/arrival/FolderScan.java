@@ -91,6 +91,7 @@ final class FolderScan {
         private final Deque<String> folders;
         private final List<Found> data = new ArrayList<>();
         private final Map<String, Found> sides = new HashMap<>();
+        private final Map<String, Found> settling = new HashMap<>();
         private int toCheck;
         private boolean hasUnjudged;
 
@@ -149,6 +150,9 @@ final class FolderScan {
                 return;
             }
             hintIfLarge(found);
+            if (!isReported(known) && !scan.isSettled(known) && settling.size() < CHECKED_AT_ONCE) {
+                settling.put(found.entry().name(), found);
+            }
             hasUnjudged |= !isReported(known) && KnownFileState.reason(known) == 0;
             if (!isReported(known) && KnownFileState.reason(known) != 0) {
                 scan.waits(known);
@@ -164,12 +168,15 @@ final class FolderScan {
             }
         }
 
-        private void hintIfLarge(Found found) {
-            boolean isNew = KnownFileState.state(found.known()) == KnownFileState.SETTLING
+        private boolean isNew(Found found) {
+            return KnownFileState.state(found.known()) == KnownFileState.SETTLING
                     && KnownFileState.since(found.known()) >= begun;
-            if (isNew
+        }
+
+        private void hintIfLarge(Found found) {
+            if (isNew(found)
                     && found.entry().bytes() > FormUnits.MOST_FILE_BYTES
-                    && !scan.isSettled(found.known())
+                    && !scan.isSettled(rules, found)
                     && rules.space() == FolderRules.Space.ENOUGH) {
                 memory.hint(new ArrivalNotice.SettlingFile(
                         dataset,
@@ -215,6 +222,10 @@ final class FolderScan {
             orphan(side, there);
             if (there && isReported(known) && !rules.hasCompanions()) {
                 settle.checkReported(key, of);
+            }
+            Found file = settling.get(of);
+            if (file != null && (isNew(file) || isNew(side))) { // each pair of versions is compared once
+                scan.unlessFilesLeft(dataset, () -> settle.checkByChecksum(file));
             }
         }
 

@@ -1,6 +1,6 @@
 package io.landfall.job.arrival;
 
-import io.landfall.contract.layout.InboxNames;
+import io.landfall.contract.internal.cloud.Announcements;
 import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.arrival.ArrivalNotice.WaitingFile;
@@ -11,7 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The inputs, time limits and counters of one scan of the inbox. */
 final class InboxScan {
@@ -25,6 +30,8 @@ final class InboxScan {
     private final Patience patience;
     private final Runnable alive;
     private final List<String> unlisted = new ArrayList<>();
+    private final Map<String, List<Runnable>> postponed = new HashMap<>();
+    private @Nullable Set<String> announced;
     private long errors;
     private long waiting;
     private long longestWaitMillis;
@@ -36,8 +43,13 @@ final class InboxScan {
      * @param settle how long a file must be unchanged before it is processed
      * @param limit how long to wait for a file that seems incomplete
      * @param timer measures both; if it jumped, a file that is being written would count as settled
+     * @param announced gives the versions that need not settle; only a scan that finds a new file asks for them
      */
-    record Patience(Duration settle, Duration limit, InstantSource timer) {}
+    record Patience(Duration settle, Duration limit, InstantSource timer, Supplier<Set<String>> announced) {
+        Patience(Duration settle, Duration limit, InstantSource timer) {
+            this(settle, limit, timer, Set::of);
+        }
+    }
 
     InboxScan(Inbox inbox, ScanPace pace, InboxMemory memory, Clock clock, Patience patience, Runnable alive) {
         this.inbox = inbox;
@@ -84,22 +96,27 @@ final class InboxScan {
         return now() - KnownFileState.since(file) >= patience.settle().toMillis();
     }
 
-    /** The same for a file of a dataset. What a sender uploaded is known to be whole. */
+    /** The same for a file of a dataset. What Landfall itself has put there is known to be complete. */
     boolean isSettled(FolderRules rules, FolderScan.Found file) {
-        return isSettled(file.known())
-                || (rules.isOfSender(file.path())
-                        && canOpen(rules.folder() + "/" + file.folder()
-                                + InboxNames.wholeMarker(
-                                        file.entry().name(), file.entry().bytes())));
+        if (isSettled(file.known())) {
+            return true;
+        }
+        if (announced == null) {
+            announced = patience.announced().get();
+        }
+        return !announced.isEmpty()
+                && announced.contains(Announcements.version(
+                        rules.folder() + "/" + file.path(), file.entry().bytes(), modified(file.entry())));
     }
 
-    private boolean canOpen(String path) {
-        try {
-            inbox().open(path).close();
-            return true;
-        } catch (IOException e) {
-            return false; // without its marker, a file settles like any other
-        }
+    /** Keeps a check for the case that no file has left a dataset. The old name of a renamed file must be missed before the new one is taken. */
+    void unlessFilesLeft(String dataset, Runnable check) {
+        postponed.computeIfAbsent(dataset, any -> new ArrayList<>()).add(check);
+    }
+
+    /** Runs the checks that were kept for this case. */
+    void noFileLeft(String dataset) {
+        postponed.getOrDefault(dataset, List.of()).forEach(Runnable::run);
     }
 
     /** Whether the waiting time of a file has expired. */
@@ -112,11 +129,12 @@ final class InboxScan {
         return patience.limit();
     }
 
-    /** Whether a file's content should be checked again. The interval doubles with each check. */
+    /** Whether the content of a settled file should be checked now. The interval doubles with each check. */
     boolean isDue(long file) {
         long stood = now() - KnownFileState.since(file);
         long next = patience.settle().toMillis() << KnownFileState.checks(file); // at most 2^31 times
-        return stood >= Math.min(next, patience.limit().toMillis());
+        return KnownFileState.checks(file) == 0
+                || stood >= Math.min(next, patience.limit().toMillis());
     }
 
     /** A read operation in the inbox. */

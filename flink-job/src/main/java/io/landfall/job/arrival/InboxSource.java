@@ -65,7 +65,8 @@ public final class InboxSource
                 rules,
                 memory,
                 new PresenceSchedule(new HistoriesInForce(settings.hdfs())),
-                new InboxScan.Patience(settings.settle(), settings.waitLimit(), SteadyTime::now),
+                new InboxScan.Patience(
+                        settings.settle(), settings.waitLimit(), SteadyTime::now, new AnnouncedFiles(settings.hdfs())),
                 clock,
                 state.sentinelSeen());
         watch.paceBy(new PaceByMount(settings));

@@ -269,18 +269,21 @@ final class InboxWatch {
         }
         Mount mount = look();
         if (mount.state() == MountState.LIVE) {
-            complete.forEach(folder -> listedCompletely(folder, scan.now()));
+            complete.forEach(folder -> listedCompletely(folder, scan));
         }
         return mount;
     }
 
-    private void listedCompletely(String folder, long nowMillis) {
+    private void listedCompletely(String folder, InboxScan scan) {
         boolean filesLeft = memory.forgetUnseen(folder);
         FolderRules of = rules.get(folder);
         if (of != null
-                && presence.isDue(folder, filesLeft && of.arrival().after() == ArrivalRules.After.KEEP, nowMillis)) {
+                && presence.isDue(folder, filesLeft && of.arrival().after() == ArrivalRules.After.KEEP, scan.now())) {
             memory.addFirst(new ArrivalNotice.FolderListed(
                     folder, of.contract(), sentinelSeen && !names.sentinel().isEmpty()));
+        }
+        if (!filesLeft) {
+            scan.noFileLeft(folder);
         }
     }
 

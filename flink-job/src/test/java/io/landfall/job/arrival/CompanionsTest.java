@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.ArrivalRules.Checksum;
+import io.landfall.contract.internal.cloud.Announcements;
 import io.landfall.contract.layout.CompanionNames;
-import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.sender.Senders;
 import io.landfall.generator.PackedBytes;
 import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -47,17 +48,15 @@ class CompanionsTest {
     }
 
     @Test
-    void aSendersUploadNeedNotSettleOnceItHasTheLengthOfItsMarker() {
-        for (String path : List.of("office/whole", "office/short", "other/whole")) {
-            for (String ending : List.of(".csv", ".yaml")) {
-                String[] names = (path + ending).split("/", 2);
-                inbox.put("runs/" + path + ending, path.endsWith("short") ? "k:" : "k: 1", TIME);
-                inbox.put("runs/" + names[0] + "/" + InboxNames.wholeMarker(names[1], 4), "", TIME);
-            }
+    void anAnnouncedFileSettlesOnlyWhileACompanionMayFollow() {
+        for (String name : List.of("all.csv", "all.yaml", "all-plan.pdf", "some.csv", "some.yaml", "bare.csv")) {
+            inbox.put("runs/" + name, "k: 1", TIME);
+            runs.announce(Set.of(Announcements.version("runs/" + name, 4, TIME)));
         }
 
-        assertThat(runs.names(0)).containsExactly("office/whole.csv");
-        assertThat(runs.names(10)).containsExactlyInAnyOrder("office/short.csv", "other/whole.csv");
+        assertThat(runs.names(0)).containsExactly("all.csv");
+        assertThat(runs.look(9)).isEmpty();
+        assertThat(runs.names(10)).containsExactly("some.csv");
     }
 
     @Test

@@ -6,7 +6,9 @@ import io.landfall.job.arrival.InboxScan.Patience;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Runs an {@link InboxWatch} step by step in tests. Files settle after 10 s, and the wait limit is an hour. */
@@ -16,6 +18,7 @@ final class InboxWatchDriver {
     private final MovableClock clock;
     private final InboxMemory memory;
     private final InboxWatch watch;
+    private final Set<String> announced = new HashSet<>();
 
     InboxWatchDriver(
             Inbox inbox, MovableClock clock, InboxMemory memory, boolean sentinelSeen, FolderRulesBuilder... rules) {
@@ -29,7 +32,7 @@ final class InboxWatchDriver {
                 () -> folders,
                 memory,
                 new PresenceSchedule(() -> false),
-                new Patience(Duration.ofSeconds(10), Duration.ofHours(1), clock),
+                new Patience(Duration.ofSeconds(10), Duration.ofHours(1), clock, () -> announced),
                 clock,
                 sentinelSeen);
     }
@@ -42,6 +45,10 @@ final class InboxWatchDriver {
         ScanPace pace = byClock.apply(clock);
         watch.paceBy(() -> pace);
         return this;
+    }
+
+    void announce(Set<String> versions) {
+        announced.addAll(versions);
     }
 
     void close() {

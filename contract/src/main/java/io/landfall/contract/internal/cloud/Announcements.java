@@ -1,23 +1,34 @@
 package io.landfall.contract.internal.cloud;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.store.ContractFiles;
 import io.landfall.contract.text.NameSpellings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Announces that Landfall itself has put files into a folder of a cloud inbox, so that the job lists it at once. An announcement is an
- * empty file on HDFS, named by hashes of the folder and its parents. A lost one only delays the files until the next round.
+ * Announces on HDFS that Landfall itself puts files into the inbox. Such files are complete, and need not settle. In a cloud the job also
+ * lists their folder at once; that announcement is an empty file, named by hashes of the folder and its parents. A lost announcement only
+ * delays the files.
  */
 public final class Announcements {
     /** Their folder on HDFS. The job deletes what it has read. */
     public static final String FOLDER = "flink/announced";
+
+    /** The folder of the lists of complete files, with one {@link #version} a line. The job deletes what it has read. */
+    public static final String COMPLETE = "flink/complete";
 
     private static final System.Logger LOG = System.getLogger(Announcements.class.getName());
 
@@ -41,6 +52,37 @@ public final class Announcements {
                 LOG.log(System.Logger.Level.WARNING, "new files can't be announced; the next round finds them", e);
             }
         }
+    }
+
+    /**
+     * Announces a complete file, or a folder of such files. Call it before the rename, so that the first scan finds the announcement.
+     *
+     * @param path its future path below the inbox
+     * @param staged where it is now, on the same file system
+     */
+    public void announce(String path, Path staged) {
+        try (Stream<Path> files = Files.walk(staged)) {
+            List<String> versions = new ArrayList<>();
+            for (Path file : files.toList()) {
+                BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
+                if (found.isRegularFile()) {
+                    String place = file.equals(staged) ? path : path + "/" + staged.relativize(file);
+                    versions.add(version(place, found.size(), found.lastModifiedTime().toInstant()));
+                }
+            }
+            hdfs.writeNew(
+                    COMPLETE + "/" + UUID.randomUUID(),
+                    String.join("\n", versions).getBytes(StandardCharsets.UTF_8));
+        } catch (IOException | UncheckedIOException e) {
+            LOG.log(System.Logger.Level.WARNING, "complete files can't be announced; they settle like others", e);
+            return;
+        }
+        announce(path.substring(0, Math.max(0, path.lastIndexOf('/'))));
+    }
+
+    /** Identifies one version of the file at a path below the inbox, without showing its name. */
+    public static String version(String path, long bytes, Instant modified) {
+        return FileRef.idOf("upload", bytes + " " + modified.toEpochMilli() + " " + NameSpellings.composed(path));
     }
 
     /** The name of the announcement for a folder. It names the parents too, since the job may not know a new folder. */
