@@ -21,21 +21,18 @@ import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.BatchPool;
 import io.landfall.engine.parsing.LocalRows;
-import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.validation.RowScreen;
-import io.landfall.engine.validation.TypedBatch;
 import io.landfall.engine.validation.Validation;
-import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -63,13 +60,18 @@ final class DeclaredFit {
         this.screen = new RowScreen(contract, contract.csv().in(charset));
     }
 
-    /** The inspection with its layout; empty if one must be searched. */
+    /**
+     * The inspection with its layout; empty if one must be searched.
+     *
+     * @param postponed whether the caller takes over the proof
+     */
     static Optional<Inspection> check(
             DatasetContract contract,
             Original original,
             DeclaredContent content,
             Inspection declared,
-            Surroundings around)
+            Surroundings around,
+            Predicate<LayoutProof> postponed)
             throws IOException {
         Optional<Table> table = declared.entries().size() > 1
                         || !contract.reading().open().isEmpty()
@@ -93,6 +95,11 @@ final class DeclaredFit {
                 Optional.of(new TableLayout(contract.format(), declared.charset(), List.of(table.get()), Map.of())),
                 Map.of());
         LandedFile file = Previews.anonymous(original, laidOut);
+        LayoutProof proof = new LayoutProof(contract, file, new PathOrder(contract, around.named()));
+        // Other ranges give other batches, and some doubts depend on the last one.
+        if (file.ranges().equals(declared.ranges()) && postponed.test(proof)) {
+            return Optional.of(laidOut);
+        }
         DeclaredFit fit = IDLE.poll();
         if (fit == null
                 || !fit.contract.sha256().equals(contract.sha256())
@@ -100,9 +107,7 @@ final class DeclaredFit {
             fit = new DeclaredFit(contract, file.textCharset());
         }
         try {
-            return fit.holds(file, original, new PathOrder(contract, around.named()))
-                    ? Optional.of(laidOut)
-                    : Optional.empty();
+            return fit.holds(file, original, proof) ? Optional.of(laidOut) : Optional.empty();
         } catch (UnreadableFileException e) {
             return Optional.empty(); // without its DOS end mark, a text is shorter than declared
         } finally {
@@ -125,40 +130,13 @@ final class DeclaredFit {
                 .toList();
     }
 
-    private boolean holds(LandedFile file, Original original, PathOrder path) throws IOException {
-        RecordRange last = file.ranges().get(file.ranges().size() - 1);
-        boolean isText = contract.format() == FileFormat.CSV;
-        // A header in ASCII does not prove a charset of one byte a character.
-        boolean isCharsetProven = !isText
-                || charset.equalsIgnoreCase("UTF-8")
-                || file.header().stream().anyMatch(name -> name.chars().anyMatch(c -> c > 0x7F));
+    private boolean holds(LandedFile file, Original original, LayoutProof proof) throws IOException {
         boolean[] holds = {true};
-        screen.begin(last.firstRow() + last.rows() - 1);
         LocalRows.readWhile(file, contract, original, pool, batch -> {
-            TypedBatch typed = validation.validate(batch);
-            holds[0] = (isCharsetProven || batch.isAscii())
-                    && screen.isPlain(batch, typed)
-                    && !contradicts(path, batch, typed)
-                    && !(isText && new ValidRows(typed).raiseDoubt());
-            return holds[0] && (isText || batch.firstRow() < MAX_RECORDS);
+            holds[0] = proof.accepts(screen, batch, validation.validate(batch));
+            return holds[0] && (contract.format() == FileFormat.CSV || batch.firstRow() < MAX_RECORDS);
         });
         return holds[0];
-    }
-
-    private static boolean contradicts(PathOrder path, SliceBatch batch, TypedBatch typed) {
-        int column = path.openColumn();
-        for (int n = 0; path.openColumn() >= 0 && batch.context().present()[column] && n < typed.selected(); n++) {
-            int row = typed.selectedRow(n);
-            if (!typed.column(column).isMissing(row)) {
-                long slice = batch.slices(column)[row];
-                String date = new String(
-                        batch.data(), SliceBatch.start(slice), SliceBatch.length(slice), StandardCharsets.ISO_8859_1);
-                if (path.contradicts(date)) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     private static Optional<Table> text(DatasetContract contract, DeclaredContent content, Inspection declared) {

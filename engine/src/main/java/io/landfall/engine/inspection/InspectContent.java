@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,7 @@ public final class InspectContent {
     private final long rangeBytes;
     private final Map<String, String> answers;
     private final Surroundings surroundings;
+    private final Predicate<LayoutProof> postponed;
 
     /** Inspects without answers. */
     public InspectContent(DatasetContract contract, long rangeBytes) {
@@ -58,10 +61,28 @@ public final class InspectContent {
     /** The same with evidence beside the file. */
     public InspectContent(
             DatasetContract contract, long rangeBytes, Map<String, String> answers, Surroundings surroundings) {
+        this(contract, rangeBytes, answers, surroundings, proof -> false);
+    }
+
+    private InspectContent(
+            DatasetContract contract,
+            long rangeBytes,
+            Map<String, String> answers,
+            Surroundings surroundings,
+            Predicate<LayoutProof> postponed) {
+        this.postponed = postponed;
         this.surroundings = surroundings;
         this.contract = contract;
         this.rangeBytes = rangeBytes;
         this.answers = Map.copyOf(answers);
+    }
+
+    /** The same, but it may leave the proof of a declared layout to the caller. The result is then valid only once that proof holds. */
+    public InspectContent postponing(Consumer<LayoutProof> caller) {
+        return new InspectContent(contract, rangeBytes, answers, surroundings, proof -> {
+            caller.accept(proof);
+            return true;
+        });
     }
 
     /**
@@ -192,7 +213,7 @@ public final class InspectContent {
                 .anyMatch(kind -> answers.keySet().stream().anyMatch(id -> id.startsWith(kind.topic(""))));
         Optional<Inspection> fitting =
                 !isOverruled && contract.reading().marks().isEmpty() && !found.hasSheets()
-                        ? DeclaredFit.check(contract, original, content, declared, decisions.surroundings())
+                        ? DeclaredFit.check(contract, original, content, declared, decisions.surroundings(), postponed)
                         : Optional.empty();
         if (fitting.isPresent()) {
             return fitting.get();

@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
  * @param empty whether nothing is read, since the unit is sealed already or can't be read; then only the split has a
  *     meaning
  * @param failure why the unit can't be read
+ * @param stored the result of a split that is not read because landing has stored it
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared, and nothing writes to it
 public record RangeContext(
@@ -43,7 +44,11 @@ public record RangeContext(
         int[] columnOfField,
         boolean lastOfSplit,
         boolean empty,
-        Optional<Failure> failure) {
+        Optional<Failure> failure,
+        Optional<Stored> stored) {
+
+    /** The result of a split. Only storage looks into it. */
+    public interface Stored {}
     private static final LandedFile NO_FILE = new LandedFile(
             new FileRef(Layout.NO_DATASET, "0".repeat(16), 1, ""),
             0,
@@ -74,10 +79,32 @@ public record RangeContext(
             List.of(),
             Optional.empty());
 
+    /** Of a split that is not stored yet. */
+    public RangeContext(
+            UnitSplit split,
+            LandedFile file,
+            RecordRange range,
+            DatasetContract contract,
+            int[] columnOfField,
+            boolean lastOfSplit,
+            boolean empty,
+            Optional<Failure> failure) {
+        this(split, file, range, contract, columnOfField, lastOfSplit, empty, failure, Optional.empty());
+    }
+
     /** In place of the ranges of a split that are not read. */
     public static RangeContext nothing(UnitSplit split, Optional<Failure> why) {
+        return unread(split, why, Optional.empty());
+    }
+
+    /** In place of the ranges of a split whose parts are written already. */
+    public static RangeContext ofStored(UnitSplit split, Stored result) {
+        return unread(split, Optional.empty(), Optional.of(result));
+    }
+
+    private static RangeContext unread(UnitSplit split, Optional<Failure> why, Optional<Stored> stored) {
         RecordRange range = new RecordRange(0, 0, 0, 0, 1, 1, 0);
-        return new RangeContext(split, NO_FILE, range, NO_CONTRACT, new int[0], true, true, why);
+        return new RangeContext(split, NO_FILE, range, NO_CONTRACT, new int[0], true, true, why, stored);
     }
 
     /** A range of a file whose header says where its columns are. */

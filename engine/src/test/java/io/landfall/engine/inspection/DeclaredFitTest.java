@@ -42,7 +42,7 @@ class DeclaredFitTest {
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
             DeclaredContent content = new DeclaredContent(KILN, Long.MAX_VALUE);
             Inspection declared = content.inspect(container, new ZipContent(KILN).data(container));
-            return DeclaredFit.check(KILN, original, content, declared, Surroundings.NONE)
+            return DeclaredFit.check(KILN, original, content, declared, Surroundings.NONE, proof -> false)
                     .isPresent();
         }
     }

@@ -18,6 +18,7 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.QueuePointer;
 import io.landfall.job.landing.RecentManifests;
+import io.landfall.job.landing.StoredAtLanding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,7 +123,7 @@ public final class LandedFiles {
         }
     }
 
-    /** Opens a split. If its unit is sealed or can't be read, there is one empty batch. */
+    /** Opens a split. If landing has stored it, or its unit is sealed or can't be read, there is one empty batch. */
     public BatchReader open(UnitRef unit, String path, int index) throws IOException {
         try {
             Manifest manifest = RecentManifests.read(hdfs, path);
@@ -136,6 +137,10 @@ public final class LandedFiles {
                     manifest.unit(), manifest.date(), index, manifest.splits().size(), ofManyFiles);
             if (hdfs.exists(Layout.ledger(manifest.unit()))) {
                 return BatchReader.nothing(RangeContext.nothing(of, Optional.empty()));
+            }
+            Optional<StoredAtLanding> stored = StoredAtLanding.take(hdfs, manifest, index);
+            if (stored.isPresent()) {
+                return BatchReader.nothing(RangeContext.ofStored(of, stored.get()));
             }
             DatasetContract contract = contracts.of(manifest.unit().dataset(), manifest.contractSha256());
             return new SplitReader(hdfs, pool, of, toRead, contract);

@@ -9,6 +9,7 @@ import io.landfall.engine.storage.StoreKeys;
 import io.landfall.engine.storage.StoredSplit;
 import io.landfall.engine.storage.WriteBehind;
 import io.landfall.engine.validation.TypedBatch;
+import io.landfall.job.landing.StoredAtLanding;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,9 @@ public final class StoreSplits {
         if (open != null && !open.isOf(range)) {
             open.discard(); // its reader was lost before the split's end: another reader has it now
             open = null;
+        }
+        if (range.stored().orElse(null) instanceof StoredAtLanding stored) {
+            return Optional.of(done(range, stored.files()));
         }
         if (range.empty()) {
             return Optional.of(done(range, List.of()));

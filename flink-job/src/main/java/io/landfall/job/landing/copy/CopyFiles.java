@@ -81,11 +81,11 @@ public final class CopyFiles {
      * @param folder where their copies go
      * @throws IOException if HDFS fails; nothing is known of the files then
      */
-    public RawCopies copy(Claim claim, DatasetContract contract, String folder) throws IOException {
+    public RawCopies copy(Claim claim, DatasetContract contract, String folder, OpenProofs proofs) throws IOException {
         if (claim.reprocess().isPresent()) {
             return again(claim.files().get(0), claim.reprocess().get());
         }
-        return claim.unit().isOfMany() ? together(claim, contract, folder) : alone(claim, contract, folder);
+        return claim.unit().isOfMany() ? together(claim, contract, folder, proofs) : alone(claim, contract, folder);
     }
 
     private RawCopies alone(Claim claim, DatasetContract contract, String folder) throws IOException {
@@ -157,8 +157,9 @@ public final class CopyFiles {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record SmallFile(CopiedFile copied, byte[] content) {}
 
-    private RawCopies together(Claim claim, DatasetContract contract, String folder) throws IOException {
-        List<SmallFile> read = readAll(claim, contract);
+    private RawCopies together(Claim claim, DatasetContract contract, String folder, OpenProofs proofs)
+            throws IOException {
+        List<SmallFile> read = readAll(claim, contract, proofs);
         RawCopies.Keeper keeper = kept -> keep(
                 folder,
                 read.stream()
@@ -192,9 +193,9 @@ public final class CopyFiles {
         return copies;
     }
 
-    private List<SmallFile> readAll(Claim claim, DatasetContract contract) throws IOException {
+    private List<SmallFile> readAll(Claim claim, DatasetContract contract, OpenProofs proofs) throws IOException {
         List<Future<SmallFile>> reading = new ArrayList<>();
-        FindSender senders = new FindSender(hdfs, claim, contract, rangeBytes);
+        FindSender senders = new FindSender(hdfs, claim, contract, rangeBytes, proofs);
         for (ClaimedFile file : claim.files()) {
             reading.add(readers.submit(() -> read(file, senders)));
         }

@@ -23,9 +23,16 @@ public final class FindSender {
     private final DatasetContract contract;
     private final long rangeBytes;
     private final StoredValues stored;
+    private final OpenProofs proofs;
 
     /** For the files of a claim. */
     public FindSender(Hdfs hdfs, Claim claim, DatasetContract contract, long rangeBytes) {
+        this(hdfs, claim, contract, rangeBytes, OpenProofs.NONE);
+    }
+
+    /** The same, but proofs may be left open. */
+    public FindSender(Hdfs hdfs, Claim claim, DatasetContract contract, long rangeBytes, OpenProofs proofs) {
+        this.proofs = proofs;
         this.stored = new StoredValues(hdfs, contract);
         this.claim = claim;
         this.contract = contract;
@@ -69,7 +76,8 @@ public final class FindSender {
         try {
             Surroundings around = new Surroundings(
                     NamedPeriod.containing(contract, file.file().name()), stored);
-            return file.inspected(new InspectContent(contract, rangeBytes, answers, around).inspect(original));
+            return file.inspected(
+                    proofs.inspect(file.file(), new InspectContent(contract, rangeBytes, answers, around), original));
         } catch (UnreadableFileException e) {
             return file.failing(e.failure("landing"));
         }

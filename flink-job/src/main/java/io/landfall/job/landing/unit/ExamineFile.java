@@ -23,6 +23,7 @@ import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.copy.CopiedFile;
 import io.landfall.job.landing.copy.FindSender;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
+import io.landfall.job.landing.copy.OpenProofs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,8 @@ final class ExamineFile {
      * @param raw its copy, unless it was inspected in memory
      * @throws IOException if HDFS fails
      */
-    ExaminedFile examine(Claim claim, DatasetContract contract, CopiedFile file, Optional<RawCopy> raw)
+    ExaminedFile examine(
+            Claim claim, DatasetContract contract, CopiedFile file, Optional<RawCopy> raw, OpenProofs proofs)
             throws IOException {
         CopiedFile copied = file;
         List<KeptCompanion> came = new ArrayList<>(copied.companions());
@@ -68,7 +70,7 @@ final class ExamineFile {
             }
             came.addAll(companions.fromInbox(copied.claimed(), folder));
             if (raw.isPresent()) {
-                copied = inspect(claim, contract, copied, raw.get());
+                copied = inspect(claim, contract, copied, raw.get(), proofs);
             }
             if (copied.failure().isPresent()) {
                 return ExaminedFile.stopped(copied, copied.failure(), came);
@@ -113,10 +115,11 @@ final class ExamineFile {
     }
 
     /** A generation that keeps its layout also keeps its sender, unless its claim names another one or, by an empty name, none. */
-    private CopiedFile inspect(Claim claim, DatasetContract contract, CopiedFile file, RawCopy raw) throws IOException {
+    private CopiedFile inspect(Claim claim, DatasetContract contract, CopiedFile file, RawCopy raw, OpenProofs proofs)
+            throws IOException {
         Original original = hdfs.original(raw, file.claimed().bytes());
         if (!claim.keepsLayout()) {
-            return new FindSender(hdfs, claim, contract, rangeBytes).read(file, original);
+            return new FindSender(hdfs, claim, contract, rangeBytes, proofs).read(file, original);
         }
         Map<String, String> answers = claim.answersFor(file.claimed());
         return file.inspected(earlier.again(claim, new InspectContent(contract, rangeBytes, answers), original))

@@ -18,7 +18,7 @@ public final class LandClaims {
     /** The stage's function for the graph. */
     public static AsyncFunction<Claim, StageEvent> land(JobSettings settings) {
         return new BlockingAsyncFunction<>(settings, UNITS_AT_ONCE, hdfs -> {
-            LandUnit units = new LandUnit(settings, hdfs, Clock.systemUTC());
+            LandUnit units = LandUnit.storingRows(settings, hdfs, Clock.systemUTC());
             LandCorrection corrections = new LandCorrection(settings, hdfs, Clock.systemUTC(), units::land);
             return claim -> isCorrection(claim) ? corrections.land(claim) : units.land(claim);
         });

@@ -32,6 +32,7 @@ import io.landfall.job.landing.copy.CopyFile;
 import io.landfall.job.landing.copy.CopyFiles;
 import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.copy.Inputs;
+import io.landfall.job.landing.copy.OpenProofs;
 import io.landfall.job.landing.copy.RawCopies;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -56,6 +58,9 @@ public final class LandUnit {
     private static final int UNITS_REMEMBERED = 1_000;
     private static final int UNITS_IN_MEMORY = 2;
 
+    /** After a unit was stored in vain, so many further ones of its dataset are proven first. They are likely to have its layout. */
+    private static final int UNITS_AFTER_FAILED_PROOF = 8;
+
     private final long rangeBytes;
     private final PinnedContracts contracts;
     private final Hdfs hdfs;
@@ -65,6 +70,8 @@ public final class LandUnit {
     private final ExamineFile examining;
     private final Object manifests = new Object();
     private final WriteLedger ledger;
+    private final boolean storesRows;
+    private final Map<String, Integer> toProveFirst = new ConcurrentHashMap<>();
     private final Semaphore inMemory = new Semaphore(UNITS_IN_MEMORY);
     private final Map<UnitRef, Boolean> done = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
@@ -81,6 +88,11 @@ public final class LandUnit {
     }
 
     LandUnit(JobSettings settings, Hdfs hdfs, Clock clock, Inputs inputs) {
+        this(settings, hdfs, clock, inputs, false);
+    }
+
+    private LandUnit(JobSettings settings, Hdfs hdfs, Clock clock, Inputs inputs, boolean storesRows) {
+        this.storesRows = storesRows;
         this.inputs = inputs;
         CopyFile copy = new CopyFile(inputs, hdfs);
         this.rangeBytes = settings.rangeBytes();
@@ -90,6 +102,11 @@ public final class LandUnit {
         this.copies = new CopyFiles(hdfs, inputs, copy, settings.rangeBytes());
         this.examining = new ExamineFile(hdfs, new LandCompanions(copy, hdfs), rangeBytes);
         this.ledger = new WriteLedger(hdfs, clock);
+    }
+
+    /** One that also stores the rows that it validates, where it can; see {@link StoreWhileProving}. */
+    public static LandUnit storingRows(JobSettings settings, Hdfs hdfs, Clock clock) {
+        return new LandUnit(settings, hdfs, clock, new AllInputs(new InboxReader(settings.inbox(), hdfs), hdfs), true);
     }
 
     /**
@@ -146,24 +163,43 @@ public final class LandUnit {
             return new Manifest(
                     claim.unit(), claim.date(), "", "", clock.instant(), files, List.of(), Optional.empty());
         }
-        String folder = Layout.raw(claim.unit(), claim.date());
         if (!claim.unit().isOfMany()) {
-            RawCopies copied = copies.copy(claim, contract, folder);
-            boolean isGone =
-                    copied.files().get(0).failure().map(Failure::reason).equals(Optional.of(AllInputs.GONE));
-            // Landed twice at the same time, the second finds no content, but what the first has made of it.
-            Optional<Manifest> meanwhile = isGone ? landedBefore(claim) : Optional.empty();
-            return meanwhile.isPresent() ? meanwhile.get() : commit(claim, contract, copied);
+            return landUnder(claim, contract);
         }
         inMemory.acquireUninterruptibly();
         try {
-            RawCopies copied = copies.copy(claim, contract, folder);
-            synchronized (manifests) { // several batches of arrivals may land the same unit
-                Optional<Manifest> meanwhile = landedBefore(claim);
-                return meanwhile.isPresent() ? meanwhile.get() : commit(claim, contract, copied);
-            }
+            return landUnder(claim, contract);
         } finally {
             inMemory.release();
+        }
+    }
+
+    private Manifest landUnder(Claim claim, DatasetContract contract) throws IOException {
+        boolean isWanted = storesRows
+                && toProveFirst.computeIfPresent(claim.about(), (dataset, left) -> left == 0 ? null : left - 1) == null;
+        try (StoreWhileProving storing = new StoreWhileProving(hdfs, claim, contract, rangeBytes, isWanted)) {
+            RawCopies copied = copies.copy(claim, contract, Layout.raw(claim.unit(), claim.date()), storing.proofs());
+            Examined unit = examinedOnce(claim, contract, copied, storing.proofs());
+            Optional<RawCopies> again = storing.prove(copied, unit.files(), examining);
+            if (again.isPresent()) {
+                unit = examinedOnce(claim, contract, again.get(), OpenProofs.NONE);
+            }
+            // Several batches of arrivals may land the same unit of many. Of one file, the second landing finds no content.
+            boolean mayBeLanded = claim.unit().isOfMany()
+                    || copied.files().get(0).failure().map(Failure::reason).equals(Optional.of(AllInputs.GONE));
+            Manifest manifest;
+            synchronized (claim.unit().isOfMany() ? manifests : storing) {
+                Optional<Manifest> meanwhile = mayBeLanded ? landedBefore(claim) : Optional.empty();
+                if (meanwhile.isPresent()) {
+                    return meanwhile.get();
+                }
+                unit = grown(claim, unit);
+                manifest = commit(claim, unit);
+            }
+            if (!storing.publish(manifest, unit.files())) {
+                toProveFirst.put(claim.about(), UNITS_AFTER_FAILED_PROOF);
+            }
+            return manifest;
         }
     }
 
@@ -176,15 +212,16 @@ public final class LandUnit {
             Map<FileRef, FileRef> repeated) {}
 
     /** Examines the files until the contract has the columns and types that they need. */
-    private Examined examined(Claim claim, DatasetContract claimed, RawCopies copied) throws IOException {
+    private Examined grown(Claim claim, Examined first) throws IOException {
         GrowContract growing = new GrowContract(hdfs, contracts, clock);
-        Examined unit = examinedOnce(claim, claimed, copied);
-        Optional<DatasetContract> next = growing.next(claimed, unit.files());
+        RawCopies copied = first.copied();
+        Examined unit = first;
+        Optional<DatasetContract> next = growing.next(unit.contract(), unit.files());
         while (next.isPresent()) {
             RawCopies again = claim.unit().isOfMany()
-                    ? copies.copy(claim, next.get(), Layout.raw(claim.unit(), claim.date()))
+                    ? copies.copy(claim, next.get(), Layout.raw(claim.unit(), claim.date()), OpenProofs.NONE)
                     : new RawCopies(List.of(copied.files().get(0).unread()), copied.single(), copied.keeper());
-            unit = examinedOnce(claim, next.get(), again);
+            unit = examinedOnce(claim, next.get(), again, OpenProofs.NONE);
             next = growing.next(unit.contract(), unit.files());
         }
         return new Examined(
@@ -195,8 +232,7 @@ public final class LandUnit {
                 unit.repeated());
     }
 
-    private Manifest commit(Claim claim, DatasetContract claimed, RawCopies copied) throws IOException {
-        Examined unit = examined(claim, claimed, copied);
+    private Manifest commit(Claim claim, Examined unit) throws IOException {
         DatasetContract contract = unit.contract();
         List<LandedFile> files = landed(unit);
         // After a rollback, release 1.1 would not compare the keys of different splits.
@@ -232,12 +268,12 @@ public final class LandUnit {
     }
 
     /** Only a file that goes on makes later ones with its content duplicates. */
-    private Examined examinedOnce(Claim claim, DatasetContract contract, RawCopies copied) throws IOException {
+    private Examined examinedOnce(Claim claim, DatasetContract contract, RawCopies copied, OpenProofs proofs)
+            throws IOException {
         Map<FileRef, ExaminedFile> early = new HashMap<>();
         for (CopiedFile file : contract.arrival().companions().isEmpty() ? List.<CopiedFile>of() : copied.files()) {
-            early.put(
-                    file.file(),
-                    examining.examine(claim, contract, file, copied.single())); // companions are part of the content
+            // Companions are part of the content.
+            early.put(file.file(), examining.examine(claim, contract, file, copied.single(), proofs));
         }
         Function<CopiedFile, List<KeptCompanion>> companions = file -> Optional.ofNullable(early.get(file.file()))
                 .map(examined -> examined.companions().companions())
@@ -257,7 +293,7 @@ public final class LandUnit {
             }
             ExaminedFile examined = early.containsKey(file.file())
                     ? early.get(file.file())
-                    : examining.examine(claim, contract, file, copied.single());
+                    : examining.examine(claim, contract, file, copied.single(), proofs);
             files.add(examined);
             if (examined.failure().isEmpty()) {
                 known.goesOn(file);

@@ -1,0 +1,175 @@
+package io.landfall.job.landing.unit;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.inspection.LayoutProof;
+import io.landfall.engine.manifest.LandedFile;
+import io.landfall.engine.manifest.Manifest;
+import io.landfall.engine.parsing.BatchPool;
+import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.parsing.UnitSplit;
+import io.landfall.engine.preprocessing.Preprocessing;
+import io.landfall.engine.storage.QuarantinePart;
+import io.landfall.engine.storage.RowGroupPool;
+import io.landfall.engine.storage.StoredSplit;
+import io.landfall.engine.storage.WriteBehind;
+import io.landfall.engine.validation.RowScreen;
+import io.landfall.engine.validation.TypedBatch;
+import io.landfall.engine.validation.Validation;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.job.landing.StoredAtLanding;
+import io.landfall.job.landing.copy.OpenProofs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores the whole files of one split under temporary names, and proves their layouts with the same batches. */
+final class ProvingSplit implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ProvingSplit.class);
+
+    private final UnitSplit split;
+    private final DatasetContract contract;
+    private final OpenProofs proofs;
+    private final WriteBehind writes;
+    private final StoredSplit parts;
+    private final Validation validation = new Validation();
+    private final BatchPool pool = new BatchPool();
+    private final Map<String, RowScreen> screens = new HashMap<>();
+    private final List<LandedFile> stored = new ArrayList<>();
+    private boolean isComplete;
+
+    /** Inspects a doubted file in full. */
+    interface Fallback {
+        /** Empty if that is left until the split is given up. */
+        Optional<LandedFile> inspect(FileRef file) throws IOException;
+    }
+
+    ProvingSplit(Hdfs hdfs, UnitSplit split, DatasetContract contract, OpenProofs proofs) {
+        this.split = split;
+        this.contract = contract;
+        this.proofs = proofs;
+        this.writes = WriteBehind.start(hdfs, () -> {});
+        this.parts = new StoredSplit(writes, new RowGroupPool(), split, QuarantinePart.Writers.PLAIN);
+    }
+
+    /** Gives up at the first file that turns out to have another layout after some of its rows were stored. */
+    void store(List<LandedFile> files, Fallback fallback) throws IOException {
+        try {
+            for (LandedFile file : files) {
+                if (!new FilePass(file, fallback).store()) {
+                    return;
+                }
+            }
+            isComplete = true;
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        } catch (UnreadableFileException | RuntimeException e) {
+            // The separate passes meet the same, and know what it means for the file.
+            LOG.info("unit {} is proven and stored in separate passes", split.unit(), e);
+        }
+    }
+
+    private final class FilePass {
+        private final LandedFile file;
+        private final Fallback fallback;
+        private Optional<LandedFile> found;
+        private boolean isRefuted;
+        private boolean hasRows;
+
+        FilePass(LandedFile file, Fallback fallback) {
+            this.file = file;
+            this.fallback = fallback;
+            this.found = Optional.of(file);
+        }
+
+        /** Returns whether the split can go on. */
+        boolean store() throws IOException {
+            LocalRows.readWhile(file, contract, proofs.original(file.file()), pool, this::take);
+            if (!isRefuted) {
+                proofs.close(file.file());
+                stored.add(file);
+                return true;
+            }
+            if (hasRows || found.isEmpty()) {
+                return false;
+            }
+            return !found.get().goesOn() || new FilePass(found.get(), fallback).store();
+        }
+
+        private boolean take(SliceBatch batch) {
+            try {
+                TypedBatch typed = validation.validate(batch);
+                Optional<LayoutProof> proof = proofs.of(file.file());
+                if (proof.isPresent() && !proof.get().accepts(screen(), batch, typed)) {
+                    found = fallback.inspect(file.file());
+                    isRefuted = !found.equals(Optional.of(file));
+                }
+                if (!isRefuted) {
+                    hasRows = true;
+                    parts.write(new Preprocessing().apply(typed));
+                }
+                return !isRefuted;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private RowScreen screen() {
+            return screens.computeIfAbsent(
+                    file.textCharset(),
+                    charset -> new RowScreen(contract, contract.csv().in(charset)));
+        }
+    }
+
+    /**
+     * Publishes the parts if they are exactly what the manifest's split of this number gives, and returns whether they are.
+     *
+     * @param files the manifest's files without the places of their copies
+     */
+    boolean publish(Hdfs hdfs, Manifest manifest, Map<FileRef, LandedFile> files) throws IOException {
+        if (!isComplete
+                || !manifest.contractSha256().equals(contract.sha256())
+                || split.index() >= manifest.splits().size()
+                || split.ofManyFiles() != (stored.size() > 1)) {
+            return false;
+        }
+        List<Manifest.FileRange> planned = manifest.ranges(manifest.splits().get(split.index())).stream()
+                .map(range -> new Manifest.FileRange(
+                        Objects.requireNonNull(files.get(range.file().file())), range.range()))
+                .toList();
+        if (!planned.equals(ranges(stored))) {
+            return false;
+        }
+        StoredAtLanding result = new StoredAtLanding(parts.finish());
+        writes.await();
+        result.offer(hdfs, manifest, split.index());
+        return true;
+    }
+
+    /** All ranges of the files, in order. */
+    static List<Manifest.FileRange> ranges(List<LandedFile> files) {
+        return files.stream()
+                .flatMap(file -> file.ranges().stream().map(range -> new Manifest.FileRange(file, range)))
+                .toList();
+    }
+
+    /** Removes the parts unless they are published. */
+    @Override
+    public void close() {
+        try (writes) {
+            parts.discard();
+            writes.await();
+        } catch (IOException e) {
+            LOG.warn("temporary parts of unit {} may stay for the janitor: {}", split.unit(), e.toString());
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.landfall.job.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.store.ApplyContracts;
+import io.landfall.engine.hdfs.Hashes;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.manifest.Manifest;
+import io.landfall.engine.parsing.BatchReader;
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.storage.WriteBehind;
+import io.landfall.engine.validation.Validation;
+import io.landfall.job.arrival.ArrivalNotice.SettledFile;
+import io.landfall.job.config.JobSettings;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.claim.ClaimFiles;
+import io.landfall.job.landing.commit.CatchUp;
+import io.landfall.job.landing.unit.LandUnit;
+import io.landfall.job.parsing.LandedFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One pass gives the manifests, results and bytes that two passes give. */
+class StoredAtLandingTest {
+    private static final Instant NOW = Instant.parse("2026-03-01T10:00:00Z");
+    private static final String HEADER = "ticket,gate,lorry,tons\n";
+    private static final String CONTRACT = """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: scales
+            version: 1.0.0
+            status: active
+            schema:
+              - name: rows
+                properties:
+                  - {name: ticket, logicalType: string, unique: true}
+                  - {name: gate, logicalType: string}
+                  - {name: lorry, logicalType: string}
+                  - {name: tons, logicalType: integer, logicalTypeOptions: {minimum: 1}}
+            customProperties:
+              - {property: landfall.reading, value: ask}
+              - {property: landfall.series, value: additions}
+            """;
+
+    /** More than a megabyte, in several batches. */
+    private static final String LARGE = rows("A", 5_000);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aPlainFileIsNotReadAgain() throws IOException {
+        assertThat(compare(LARGE).storedAtLanding()).isEqualTo(1);
+    }
+
+    @Test
+    void aTotalAtTheEndDiscardsWhatWasStored() throws IOException {
+        assertThat(compare(LARGE + "Total,,,99\n").storedAtLanding()).isZero();
+    }
+
+    @Test
+    void smallFilesWithOtherLayoutsDoNotCostTheOthersASecondPass() throws IOException {
+        Outcome outcome = compare(
+                rows("B", 3) + "Total,,,6\n",
+                LARGE + "A-7,east,again,5\n",
+                rows("C", 9).replace(',', ';'),
+                rows("D", 9),
+                rows("D", 9),
+                rows("E", 9) + "E-10,east,van,\"1,500\"\n",
+                rows("F", 9));
+
+        assertThat(outcome.storedAtLanding()).isEqualTo(1);
+        assertThat(outcome.manifest().files())
+                .anyMatch(file -> file.duplicateOf().isPresent())
+                .anyMatch(file -> file.failure().flatMap(Failure::question).isPresent());
+    }
+
+    @Test
+    void filesBehindAFailedProofAreStillProven() throws IOException {
+        assertThat(compare(rows("B", 9), LARGE + "Total,,,99\n", rows("C", 3) + "Total,,,6\n", rows("D", 9))
+                        .storedAtLanding())
+                .isZero();
+    }
+
+    @Test
+    void rowsAreStoredAgainIfTheContractGrows() throws IOException {
+        assertThat(compare(LARGE, rows("B", 9), rows("C", 9), rows("D", 9) + "D-10,east,van,2.5\nD-11,east,van,7.25\n")
+                        .storedAtLanding())
+                .isZero();
+    }
+
+    /** Each 37th row is rejected. */
+    private static String rows(String prefix, int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(n -> prefix + "-" + n + ",east," + "x".repeat(220) + n + "," + (n % 37) + "\n")
+                .collect(Collectors.joining("", HEADER, ""));
+    }
+
+    private record Outcome(Manifest manifest, List<String> results, Map<String, String> parts, int storedAtLanding) {}
+
+    private Outcome compare(String... files) throws IOException {
+        Path inbox = Files.createDirectories(folder.resolve("inbox/scales"));
+        DatasetContract contract = ContractReader.read("scales", CONTRACT.getBytes(StandardCharsets.UTF_8));
+        List<SettledFile> settled = new ArrayList<>();
+        for (String text : files) {
+            String name = (char) ('a' + settled.size()) + ".csv";
+            Files.setLastModifiedTime(Files.writeString(inbox.resolve(name), text), FileTime.from(NOW));
+            settled.add(new SettledFile(
+                    "scales", contract.sha256(), name, text.length(), NOW, NOW, Optional.empty(), List.of()));
+        }
+        Outcome expected = process("twice", land("twice", settled));
+        JobSettings settings = land("once", settled);
+        Outcome once = process("once", settings);
+
+        assertThat(expected.parts()).isNotEmpty();
+        assertThat(once.manifest()).isEqualTo(expected.manifest());
+        assertThat(once.results()).isEqualTo(expected.results());
+        assertThat(once.parts()).isEqualTo(expected.parts());
+        assertThat(process("once", settings)).as("a replay").isEqualTo(expected);
+        return once;
+    }
+
+    private JobSettings land(String store, List<SettledFile> files) throws IOException {
+        String root = Hdfs.scratchRoot(Files.createDirectory(folder.resolve(store)));
+        JobSettings settings =
+                new JobSettings(root, folder.resolve("inbox").toString(), Duration.ZERO, Duration.ZERO, 32 << 20);
+        Hdfs hdfs = Hdfs.connect(root);
+        Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
+        CatchUp.beginIfNew(hdfs);
+        new ApplyContracts(hdfs, clock)
+                .apply(
+                        List.of(new ContractReader.Document(
+                                "scales.odcs.yaml", CONTRACT.getBytes(StandardCharsets.UTF_8))),
+                        "test");
+        LandUnit landing = store.equals("once")
+                ? LandUnit.storingRows(settings, hdfs, clock)
+                : new LandUnit(settings, hdfs, clock);
+        for (Claim claim : new ClaimFiles(hdfs).claim("scales", files)) {
+            landing.land(claim);
+        }
+        return settings;
+    }
+
+    private Outcome process(String store, JobSettings settings) throws IOException {
+        Hdfs hdfs = Hdfs.connect(settings.hdfs());
+        LandedFiles landed = new LandedFiles(settings);
+        LandedFiles.QueuedUnit unit = landed.units().get(0);
+        List<String> results = new ArrayList<>();
+        int storedAtLanding = 0;
+        try (WriteBehind writes = WriteBehind.start(hdfs, () -> {})) {
+            StoreSplits splits = new StoreSplits(writes, new FlinkParquetWriters());
+            Validation validation = new Validation();
+            for (int split = 0; split < unit.splits(); split++) {
+                try (BatchReader batches = landed.open(unit.unit(), unit.manifest(), split)) {
+                    while (results.size() == split) {
+                        SliceBatch batch = batches.next();
+                        storedAtLanding += batch.context().stored().isPresent() ? 1 : 0;
+                        splits.write(validation.validate(batch)).map(Json::text).ifPresent(results::add);
+                    }
+                }
+            }
+            writes.await();
+        }
+        return new Outcome(
+                Manifest.read(hdfs.readExisting(unit.manifest())), results, parts(folder.resolve(store)), storedAtLanding);
+    }
+
+    /** Their hashes by path, temporary ones included. */
+    private static Map<String, String> parts(Path store) throws IOException {
+        Map<String, String> parts = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(store)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path path = store.relativize(file);
+                if (path.startsWith("curated") || path.startsWith("quarantine")) {
+                    parts.put(path.toString(), Hashes.sha256(Files.readAllBytes(file)));
+                }
+            }
+        }
+        return parts;
+    }
+}
