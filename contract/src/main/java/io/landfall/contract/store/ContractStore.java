@@ -9,17 +9,24 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads which contracts are in force, and which were before. */
 public final class ContractStore {
     private static final Pattern SET = Pattern.compile("(\\d{8})\\.json");
+
+    private static final int MAX_PARSED = 32;
+
+    /** By their documents. Many parts of a process ask for the same contract, and parsing a wide one costs more than reading it. */
+    private static final Map<ByteBuffer, DatasetContract> PARSED = new ConcurrentHashMap<>();
 
     private final LedgerFiles files;
 
@@ -73,10 +80,19 @@ public final class ContractStore {
      * @throws InvalidContractException if this version of Landfall does not support it
      */
     public DatasetContract contract(String dataset, String sha256) throws IOException {
-        DatasetContract declared = ContractReader.read(dataset + ContractReader.SUFFIX, document(dataset, sha256));
+        DatasetContract declared = parse(dataset, document(dataset, sha256));
         return files.read(Layout.contractVersion(dataset, sha256))
                 .map(name -> declared.withVersion(new String(name, StandardCharsets.UTF_8)))
                 .orElse(declared);
+    }
+
+    private static DatasetContract parse(String dataset, byte[] document) {
+        if (PARSED.size() > MAX_PARSED) {
+            PARSED.clear();
+        }
+        return PARSED.computeIfAbsent(
+                ByteBuffer.wrap(document.clone()),
+                any -> ContractReader.read(dataset + ContractReader.SUFFIX, document));
     }
 
     /** The same; empty if it was written for another release, which must not prevent its replacement or deletion. */
