@@ -54,8 +54,11 @@ public final class BenchmarkTable {
                 continue;
             }
             rows.add(row(summary, Optional.empty()));
-            rows.add(partRow(
-                    "after landing alone", summary.wall(), Optional.of(summary.cpu()), RatioLimit.FROM_LANDING, all));
+            Spread settling = summary.further().get("dropToSealedSeconds");
+            if (settling != null) {
+                Optional<Spread> cpu = Optional.ofNullable(summary.further().get("dropToSealedCpuSeconds"));
+                rows.add(partRow("with settling", settling, cpu, List.of(), all));
+            }
             Spread draft = summary.further().get("draftSeconds");
             if (draft != null) {
                 rows.add(partRow("draft", draft, Optional.empty(), RatioLimit.DRAFT, all));
@@ -65,18 +68,18 @@ public final class BenchmarkTable {
     }
 
     private static List<String> row(ContestantSummary summary, Optional<ContestantSummary> ours) {
-        double wallRatio = ours.map(one -> one.waited().times(summary.wall())).orElse(Double.NaN);
-        double cpuRatio = ours.map(one -> cpuRatio(one.waitedCpu(), summary)).orElse(Double.NaN);
+        double wallRatio = ours.map(one -> one.wall().times(summary.wall())).orElse(Double.NaN);
+        double cpuRatio = ours.map(one -> cpuRatio(one.cpu(), summary)).orElse(Double.NaN);
         return List.of(
                 title(summary),
-                seconds(summary.waited().median()),
-                range(summary.waited()),
-                seconds(summary.waitedCpu().median()),
+                seconds(summary.wall().median()),
+                range(summary.wall()),
+                seconds(summary.cpu().median()),
                 "%.0f".formatted(summary.peak().median() / MEGABYTE),
                 ratio(wallRatio),
                 ratio(cpuRatio),
                 ours.flatMap(any -> RatioLimit.find(RatioLimit.FROM_DROP, summary.caseName(), summary.contestant()))
-                        .map(limit -> verdict(limit, wallRatio, cpuRatio))
+                        .map(limit -> verdict(limit, wallRatio))
                         .orElse(""));
     }
 
@@ -86,13 +89,12 @@ public final class BenchmarkTable {
         List<String> verdicts = new ArrayList<>();
         for (ContestantSummary other : others) {
             double wallRatio = wall.times(other.wall());
-            double cpuRatio = cpu.map(own -> cpuRatio(own, other)).orElse(0.0);
             RatioLimit.find(limits, other.caseName(), other.contestant())
                     .ifPresent(limit -> verdicts.add("%s × %s, %s"
                             .formatted(
                                     ratio(wallRatio),
                                     title(other).split("[ ,]", 2)[0],
-                                    verdict(limit, wallRatio, cpuRatio))));
+                                    verdict(limit, wallRatio))));
         }
         return List.of(
                 "Landfall, " + part,
@@ -115,10 +117,8 @@ public final class BenchmarkTable {
                 .orElse(summary.contestant());
     }
 
-    private static String verdict(RatioLimit limit, double wallRatio, double cpuRatio) {
-        return "≤ " + ratio(limit.wall())
-                + limit.cpu().map(cpu -> ", CPU ≤ " + ratio(cpu)).orElse("")
-                + (limit.isMet(wallRatio, cpuRatio) ? " held" : " missed");
+    private static String verdict(RatioLimit limit, double wallRatio) {
+        return "≤ " + ratio(limit.wall()) + (limit.isMet(wallRatio) ? " held" : " missed");
     }
 
     private static String seconds(double seconds) {

@@ -76,21 +76,6 @@ public record ContestantSummary(
         return Spread.of(runs.stream().map(figure::applyAsDouble).toList());
     }
 
-    /** What people wait for. For Landfall it is the time from the drop to the seal, less the settle time. */
-    public Spread waited() {
-        Spread drop = further.get("dropToSealedSeconds");
-        Spread settle = further.get("settleSeconds");
-        return drop == null || settle == null
-                ? wall
-                : new Spread(
-                        drop.median() - settle.median(), drop.least() - settle.median(), drop.most() - settle.median());
-    }
-
-    /** CPU seconds until the end of {@link #waited}, the settle time included. */
-    public Spread waitedCpu() {
-        return further.getOrDefault("dropToSealedCpuSeconds", cpu);
-    }
-
     /** Landfall in the same case. */
     public Optional<ContestantSummary> ours(Collection<ContestantSummary> all) {
         return all.stream()

@@ -39,7 +39,7 @@ final class Plot {
 
     private static void panel(StringBuilder body, String title, List<ContestantSummary> panel, int top) {
         double most =
-                panel.stream().mapToDouble(one -> one.waited().most()).max().orElse(1);
+                panel.stream().mapToDouble(one -> one.wall().most()).max().orElse(1);
         double scale = (WIDTH - LABELS - VALUES - MARGIN) / Math.max(most, 1e-9);
         body.append("<text x=\"%d\" y=\"%d\" font-weight=\"600\" font-size=\"15\">%s</text>\n"
                 .formatted(MARGIN, top + 18, title));
@@ -59,13 +59,13 @@ final class Plot {
                 .map(ContestantKind::title)
                 .orElse(one.contestant());
         int middle = y + ROW / 2;
-        double from = LABELS + one.waited().least() * scale;
-        double to = LABELS + one.waited().most() * scale;
+        double from = LABELS + one.wall().least() * scale;
+        double to = LABELS + one.wall().most() * scale;
         body.append("<text x=\"%d\" y=\"%d\" text-anchor=\"end\"%s>%s</text>\n"
                 .formatted(LABELS - 8, middle + 4, isOurs ? " font-weight=\"600\"" : "", title));
         body.append(format(
                 "<rect x=\"%d\" y=\"%d\" width=\"%.1f\" height=\"%d\" fill=\"%s\"/>%n",
-                LABELS, middle - BAR / 2, one.waited().median() * scale, BAR, isOurs ? OURS_COLOUR : OTHER_COLOUR));
+                LABELS, middle - BAR / 2, one.wall().median() * scale, BAR, isOurs ? OURS_COLOUR : OTHER_COLOUR));
         body.append(format(
                 "<path d=\"M%.1f %d H%.1f M%.1f %d v8 M%.1f %d v8\" stroke=\"#1f2933\" fill=\"none\"/>%n",
                 from, middle, to, from, middle - 4, to, middle - 4));
@@ -74,8 +74,8 @@ final class Plot {
                 to + 8,
                 middle + 4,
                 format(
-                        one.waited().median() < 10 ? "%.2f" : "%.1f",
-                        one.waited().median())));
+                        one.wall().median() < 10 ? "%.2f" : "%.1f",
+                        one.wall().median())));
     }
 
     private static String format(String pattern, Object... values) {

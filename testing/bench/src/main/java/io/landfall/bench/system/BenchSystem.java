@@ -3,7 +3,9 @@ package io.landfall.bench.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.contract.hdfs.JsonHttpClient;
+import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.settings.Setting;
+import io.landfall.contract.store.ContractFiles;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.StartException;
 import io.landfall.deployer.terminal.Terminal;
@@ -124,6 +126,10 @@ final class BenchSystem {
 
     String bootstrapServers() {
         return system.settings().bootstrapServers();
+    }
+
+    ContractFiles files() {
+        return new WebHdfsFiles(system.webHdfs());
     }
 
     Path inbox() {

@@ -9,6 +9,7 @@ import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.measure.ProcessMeter;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.event.EventData.FileSealed;
+import io.landfall.contract.internal.cloud.Announcements;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.json.Json;
 import io.landfall.local.process.FolderTree;
@@ -36,19 +37,22 @@ import java.util.stream.Stream;
 
 /**
  * Landfall on a local system: Kafka, HDFS, a JobManager and a TaskManager, checkpoints every 10 s. A run has two
- * passes over the same files. In the first the dataset is paused until all have landed; the time from the command
- * {@code resume} to the last {@code file.sealed} is what is compared. In the second nothing is paused; its time is that
- * from the drop to the last seal.
+ * passes over the same files, each from their rename into the inbox to the last {@code file.sealed}. In the first they are announced
+ * as an upload is; its time is what is compared. In the second they settle.
  */
 public final class LandfallContestant implements Contestant {
     private static final Duration PATIENCE = Duration.ofMinutes(30);
     private static final int DOWNLOADS = 4;
+
+    /** Longer than a quiet job takes to notice a new contract. */
+    private static final Duration NEW_CONTRACT = Duration.ofSeconds(3);
 
     private final Path home;
     private final Path folder;
     private final BenchSystem system;
     private final EventCollector events;
     private final CommandSender commands;
+    private final DraftedDatasets datasets;
     private final AtomicInteger passed = new AtomicInteger();
 
     /** Brings the system up. */
@@ -56,6 +60,7 @@ public final class LandfallContestant implements Contestant {
         this.home = options.home();
         this.folder = options.folder();
         this.system = BenchSystem.up(options);
+        this.datasets = new DraftedDatasets(options.datasets(), system.files());
         this.events = new EventCollector(system.bootstrapServers());
         this.commands = new CommandSender(system.bootstrapServers(), events);
     }
@@ -72,7 +77,7 @@ public final class LandfallContestant implements Contestant {
      * @param job processor seconds of TaskManager and JobManager, and the TaskManager's peak
      * @param hdfsCpu processor seconds of NameNode and DataNode
      * @param kafkaCpu processor seconds of the broker
-     * @param landSeconds from the drop to the last landing; 0 if it was not waited for
+     * @param landSeconds from the drop to the last landing
      * @param firstSeconds to the first seal
      */
     public record Pass(
@@ -85,33 +90,34 @@ public final class LandfallContestant implements Contestant {
 
     @Override
     public Outcome run(CaseData data, Path output) throws IOException, InterruptedException {
-        String dataset = data.contents().dataset();
         try {
-            Pass landedToSealed = landedToSealed(data);
+            String dataset = newDataset(data);
+            Pass complete = toSealed(data, dataset, true);
             List<FileSealed> sealed = events.sealedFiles();
             fetch(sealed, output);
             // HDFS deletes in the background, so the first pass is removed from there only after the second.
             FolderTree.remove(system.inbox().resolve(dataset));
-            DiskCache.flush();
-            Pass dropToSealed = dropToSealed(data);
+            String second = newDataset(data);
+            Pass dropToSealed = toSealed(data, second, false);
             requireSame(sealed, events.sealedFiles());
             cleanUp(dataset);
+            cleanUp(second);
             Map<String, Double> further = new TreeMap<>();
             further.put("dropToSealedSeconds", dropToSealed.seconds());
             further.put("dropToSealedCpuSeconds", dropToSealed.job().cpuSeconds());
             further.put("settleSeconds", system.settle().toMillis() / 1e3);
-            further.put("dropToLandedSeconds", landedToSealed.landSeconds());
-            further.put("firstSealedSeconds", landedToSealed.firstSeconds());
-            further.put("hdfsCpuSeconds", landedToSealed.hdfsCpu());
-            further.put("kafkaCpuSeconds", landedToSealed.kafkaCpu());
+            further.put("dropToLandedSeconds", complete.landSeconds());
+            further.put("firstSealedSeconds", complete.firstSeconds());
+            further.put("hdfsCpuSeconds", complete.hdfsCpu());
+            further.put("kafkaCpuSeconds", complete.kafkaCpu());
             if (data.isWorkbook()) {
                 further.put(
                         "draftSeconds", DraftTimer.seconds(home, data.files().get(0)));
             }
             return new Outcome(
-                    landedToSealed.seconds(),
-                    landedToSealed.job().cpuSeconds(),
-                    landedToSealed.job().peakBytes(),
+                    complete.seconds(),
+                    complete.job().cpuSeconds(),
+                    complete.job().peakBytes(),
                     List.of(output.resolve("good/*.parquet").toString()),
                     List.of(output.resolve("bad/*.parquet").toString()),
                     further);
@@ -123,11 +129,19 @@ public final class LandfallContestant implements Contestant {
         }
     }
 
+    /** Prepares the dataset of one pass. */
+    private String newDataset(CaseData data) throws IOException, InterruptedException {
+        String dataset = datasets.copyOf(data.contents().dataset());
+        TimeUnit.MILLISECONDS.sleep(NEW_CONTRACT.toMillis());
+        DiskCache.flush();
+        return dataset;
+    }
+
     /** Drops files, waits until they have landed, and then until they are sealed; the second is measured. */
     public Pass landedToSealed(CaseData data) throws IOException, InterruptedException {
         String dataset = data.contents().dataset();
         commands.awaitDone(commands.send("pause", dataset));
-        long dropped = drop(data);
+        long dropped = move(stage(data, watched()), dataset);
         long landed = events.awaitLanded(data.contents().files(), PATIENCE);
         Meters meters = new Meters();
         long begin = System.nanoTime();
@@ -140,10 +154,19 @@ public final class LandfallContestant implements Contestant {
 
     /** Drops files and waits until they are sealed. */
     public Pass dropToSealed(CaseData data) throws IOException, InterruptedException {
+        return toSealed(data, data.contents().dataset(), false);
+    }
+
+    private Pass toSealed(CaseData data, String dataset, boolean isAnnounced) throws IOException, InterruptedException {
+        Path staged = stage(data, watched());
+        if (isAnnounced) {
+            new Announcements(system.inbox(), system.files()).announce(dataset + "/" + staged.getFileName(), staged);
+        }
         Meters meters = new Meters();
-        long dropped = drop(data);
+        long dropped = move(staged, dataset);
         long end = events.awaitSealed(data.contents().files(), PATIENCE);
-        return meters.end((end - dropped) / 1e9, 0, (events.firstSealed() - dropped) / 1e9);
+        long landed = events.awaitLanded(data.contents().files(), PATIENCE);
+        return meters.end((end - dropped) / 1e9, (landed - dropped) / 1e9, (events.firstSealed() - dropped) / 1e9);
     }
 
     /** What was sealed since the last drop. */
@@ -219,18 +242,18 @@ public final class LandfallContestant implements Contestant {
 
     /** Drops files and waits for nothing, while other files are watched. */
     public void dropBeside(CaseData data) throws IOException {
-        move(data, "beside-" + passed.getAndIncrement());
+        move(stage(data, "beside-" + passed.getAndIncrement()), data.contents().dataset());
     }
 
-    /** Drops files that are watched from now on. Returns when. */
-    private long drop(CaseData data) throws IOException {
+    /** The name of a new folder, whose files are watched from now on. */
+    private String watched() {
         String name = "pass-" + passed.getAndIncrement();
         events.watch(name + "/");
-        return move(data, name);
+        return name;
     }
 
-    /** Links or copies the files into a folder beside the inbox, and moves that in at once. Returns when. */
-    private long move(CaseData data, String name) throws IOException {
+    /** Links or copies the files into a folder beside the inbox. */
+    private Path stage(CaseData data, String name) throws IOException {
         Path staged = Files.createDirectories(folder.resolve("staged").resolve(name));
         for (Path file : data.files()) {
             if (data.isWorkbook()) {
@@ -240,10 +263,14 @@ public final class LandfallContestant implements Contestant {
                 Files.createLink(staged.resolve(file.getFileName()), file);
             }
         }
-        Path inbox =
-                Files.createDirectories(system.inbox().resolve(data.contents().dataset()));
+        return staged;
+    }
+
+    /** Renames a folder into the inbox. Returns when. */
+    private long move(Path staged, String dataset) throws IOException {
+        Path inbox = Files.createDirectories(system.inbox().resolve(dataset));
         long dropped = System.nanoTime();
-        Files.move(staged, inbox.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(staged, inbox.resolve(staged.getFileName()), StandardCopyOption.ATOMIC_MOVE);
         return dropped;
     }
 

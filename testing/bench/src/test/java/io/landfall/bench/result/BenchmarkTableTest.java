@@ -53,15 +53,10 @@ class BenchmarkTableTest {
         List<String> lines = BenchmarkTable.text(ContestantSummary.of(runs), "big");
 
         assertThat(lines).hasSize(5);
-        assertThat(lines.get(1)).startsWith("Landfall ").contains("9.00", "8.00–10.0", "11.0", "500");
-        assertThat(lines.get(2))
-                .contains(
-                        "after landing",
-                        "7.00",
-                        "2.00 × plain, ≤ 1.80 missed",
-                        "0.70 × DuckDB, ≤ 0.80, CPU ≤ 0.90 held");
-        assertThat(lines.get(3)).startsWith("plain").contains("2.57", "1.83");
-        assertThat(lines.get(4)).startsWith("DuckDB").contains("0.90", "0.69", "≤ 0.50 missed");
+        assertThat(lines.get(1)).startsWith("Landfall ").contains("7.00", "6.00–8.00", "10.0", "500");
+        assertThat(lines.get(2)).contains("with settling", "11.0", "10.0–12.0");
+        assertThat(lines.get(3)).startsWith("plain").contains("2.00", "1.67");
+        assertThat(lines.get(4)).startsWith("DuckDB").contains("0.70", "0.63");
     }
 
     @Test
@@ -76,7 +71,7 @@ class BenchmarkTableTest {
         assertThat(alone).hasSize(4).noneMatch(line -> line.contains("≤"));
 
         assertThat(lines.get(3)).startsWith("Landfall, draft").endsWith("2.50 × calamine, ≤ 2.00 missed");
-        assertThat(lines.get(4)).startsWith("calamine").contains("0.75").endsWith("≤ 1.00 held");
+        assertThat(lines.get(4)).startsWith("calamine").contains("0.25").endsWith("≤ 0.70 held");
     }
 
     @Test
@@ -96,7 +91,7 @@ class BenchmarkTableTest {
         var bars = document.getElementsByTagName("rect");
         assertThat(bars.getLength()).isEqualTo(4); // and the ground
         double ours = width(bars.item(1));
-        assertThat(width(bars.item(3)) / ours).isBetween(10 / 9.0 - 0.01, 10 / 9.0 + 0.01);
+        assertThat(width(bars.item(3)) / ours).isBetween(10 / 7.0 - 0.01, 10 / 7.0 + 0.01);
     }
 
     private static double width(org.w3c.dom.Node bar) {
