@@ -55,10 +55,18 @@ final class FreshSystem implements AutoCloseable {
         environment.put(setting.variable(), value);
     }
 
+    /** The address of a path on its web page. */
+    URI page(String path) {
+        return URI.create("http://127.0.0.1:" + environment.get(Setting.PORT_WEB.variable()) + path);
+    }
+
     /** Runs a verb, and returns its seconds. */
-    double run(String verb) throws IOException, InterruptedException {
+    double run(String... words) throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        Program.run(List.of(home.root().resolve("landfall").toString(), verb), environment, TIMEOUT);
+        Program.run(
+                Stream.concat(Stream.of(home.root().resolve("landfall").toString()), Stream.of(words))
+                        .toList(),
+                environment, TIMEOUT);
         return (System.nanoTime() - begin) / 1e9;
     }
 

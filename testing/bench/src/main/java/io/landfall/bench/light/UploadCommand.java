@@ -1,0 +1,136 @@
+package io.landfall.bench.light;
+
+import io.landfall.bench.measure.Measurement;
+import io.landfall.bench.result.Spread;
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.settings.Setting;
+import io.landfall.deployer.terminal.Refusal;
+import io.landfall.deployer.terminal.Terminal;
+import io.landfall.local.process.CommandLock;
+import io.landfall.local.process.FolderTree;
+import io.landfall.local.system.Home;
+import io.landfall.local.system.LocalSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ./landfall bench upload}. */
+@Command(
+        name = "upload",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Measures a workbook of 300 rows on a warm system, from its upload to its total on the page.",
+            "Ctrl-C ends all processes."
+        })
+public final class UploadCommand implements Callable<Integer> {
+    private static final int WARM_UPS = 5;
+    private static final int MAX_RUNS = 50;
+    private static final double LIMIT = 0.5;
+    private static final int PAUSE_MILLIS = 15_000;
+
+    private final Home home;
+    private final Terminal terminal;
+
+    @Option(names = "--beside", paramLabel = "folder", description = "A built release 1.1. The two take turns.")
+    private @Nullable Path beside;
+
+    @Option(
+            names = "--runs",
+            paramLabel = "count",
+            defaultValue = "5",
+            description = "Turns, after five that are thrown away (default: ${DEFAULT-VALUE}).")
+    private int runs;
+
+    /** Measures the tree below this home. */
+    public UploadCommand(Home home, Terminal terminal) {
+        this.home = home;
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (runs < 1 || runs > MAX_RUNS) {
+            throw Refusal.wrongInput("--runs must be from 1 to " + MAX_RUNS);
+        }
+        List<Home> homes = new ArrayList<>(List.of(home));
+        if (beside != null) {
+            homes.add(
+                    new Home(Path.of(System.getProperty("landfall.caller", "")).resolve(beside)));
+        }
+        for (Home each : homes) {
+            each.checkBuilt();
+            if (Files.exists(each.envFile())) {
+                throw Refusal.wrongInput("this measures the default settings; use a clone without " + each.envFile());
+            }
+        }
+        Path folder = LocalSettings.load(home, System.getenv()).var("bench");
+        Path data = folder.resolve("runs/upload");
+        return CommandLock.holding(
+                folder,
+                "bench",
+                () -> Measurement.of(() -> end(data), terminal, () -> {
+                    print(measure(homes, data));
+                    end(data);
+                    FolderTree.remove(data);
+                    return 0;
+                }));
+    }
+
+    private List<Spread> measure(List<Home> homes, Path data) throws IOException, InterruptedException {
+        Map<MonthlyWorkbooks, List<Double>> times = new LinkedHashMap<>();
+        for (Home each : homes) {
+            terminal.say("Starting " + each.root());
+            times.put(start(each, data.resolve(Integer.toString(times.size()))), new ArrayList<>());
+        }
+        Random jitter = new Random(1);
+        for (int run = -WARM_UPS; run < runs; run++) {
+            for (Map.Entry<MonthlyWorkbooks, List<Double>> each : times.entrySet()) {
+                // The report of the last upload ends meanwhile. The jitter avoids a fixed phase of the scans.
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS + jitter.nextLong(1_000));
+                double seconds = each.getKey().uploadNext();
+                if (run >= 0) {
+                    each.getValue().add(seconds);
+                }
+            }
+        }
+        return times.values().stream().map(Spread::of).toList();
+    }
+
+    /** Each release drafts its own contract. */
+    private static MonthlyWorkbooks start(Home release, Path var) throws IOException, InterruptedException {
+        FreshSystem system = new FreshSystem(release, var);
+        Path datasets = Files.createDirectories(var.resolve("drafted"));
+        Path sample = Files.write(var.resolve(MonthlyWorkbooks.DATASET + ".xlsx"), MonthlyWorkbooks.workbook(0));
+        system.set(Setting.DATASETS, datasets.toString());
+        Path contract = datasets.resolve(MonthlyWorkbooks.DATASET + ContractReader.SUFFIX);
+        system.run("draft", sample.toString(), "--out", contract.toString());
+        system.run("up");
+        return new MonthlyWorkbooks(system.page("/"));
+    }
+
+    private void print(List<Spread> times) {
+        terminal.say("Landfall " + times.get(0).seconds());
+        if (times.size() > 1) {
+            double ratio = times.get(0).times(times.get(1));
+            terminal.say("beside   " + times.get(1).seconds());
+            terminal.say(String.format(
+                    Locale.ROOT, "ratio    %6.2f, ≤ %.2f %s", ratio, LIMIT, ratio <= LIMIT ? "held" : "missed"));
+        }
+    }
+
+    private static void end(Path data) throws IOException {
+        FreshSystem.end(data.resolve("0"));
+        FreshSystem.end(data.resolve("1"));
+    }
+}
