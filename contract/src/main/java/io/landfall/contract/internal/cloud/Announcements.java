@@ -14,6 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +38,9 @@ public final class Announcements {
 
     /** Keeps a name within the 255 bytes of HDFS. */
     private static final int MAX_DEPTH = 20;
+
+    /** An upload to a local inbox does not depend on HDFS. */
+    private static final int MAX_WAIT_SECONDS = 2;
 
     private final CloudFolder inbox;
     private final ContractFiles hdfs;
@@ -61,8 +68,8 @@ public final class Announcements {
      * @param staged where it is now, on the same file system
      */
     public void announce(String path, Path staged) {
+        List<String> versions = new ArrayList<>();
         try (Stream<Path> files = Files.walk(staged)) {
-            List<String> versions = new ArrayList<>();
             for (Path file : files.toList()) {
                 BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
                 if (found.isRegularFile()) {
@@ -70,12 +77,17 @@ public final class Announcements {
                     versions.add(version(place, found.size(), found.lastModifiedTime().toInstant()));
                 }
             }
-            hdfs.writeNew(
+            FutureTask<Boolean> writing = new FutureTask<>(() -> hdfs.writeNew(
                     COMPLETE + "/" + UUID.randomUUID(),
-                    String.join("\n", versions).getBytes(StandardCharsets.UTF_8));
-        } catch (IOException | UncheckedIOException e) {
+                    String.join("\n", versions).getBytes(StandardCharsets.UTF_8)));
+            Thread writer = new Thread(writing, "announce an upload");
+            writer.setDaemon(true);
+            writer.start();
+            writing.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | UncheckedIOException | ExecutionException | TimeoutException e) {
             LOG.log(System.Logger.Level.WARNING, "complete files can't be announced; they settle like others", e);
-            return;
         }
         announce(path.substring(0, Math.max(0, path.lastIndexOf('/'))));
     }
