@@ -114,7 +114,7 @@ public final class UploadCommand implements Callable<Integer> {
         Path sample = Files.write(var.resolve(MonthlyWorkbooks.DATASET + ".xlsx"), MonthlyWorkbooks.workbook(0));
         system.set(Setting.DATASETS, datasets.toString());
         Path contract = datasets.resolve(MonthlyWorkbooks.DATASET + ContractReader.SUFFIX);
-        system.run("draft", sample.toString(), "--out", contract.toString());
+        system.run("draft", sample.toString(), "--yes", "--out", contract.toString());
         system.run("up");
         return new MonthlyWorkbooks(system.page("/"));
     }
