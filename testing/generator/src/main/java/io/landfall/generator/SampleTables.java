@@ -7,6 +7,7 @@ import static io.landfall.samples.SampleColumn.time;
 
 import io.landfall.samples.RowWriter;
 import io.landfall.samples.SampleColumn;
+import io.landfall.samples.SampleError;
 import io.landfall.samples.SampleTable;
 import io.landfall.samples.TextDialect;
 import java.nio.charset.Charset;
@@ -74,7 +75,23 @@ public final class SampleTables {
     }
 
     private static SampleTable plain(SampleColumn... columns) {
-        return SampleTable.withErrors(ONE_BAD_IN, TextDialect.PLAIN, List.of(columns));
+        return withErrors(TextDialect.PLAIN, List.of(columns));
+    }
+
+    private static SampleTable withErrors(TextDialect dialect, List<SampleColumn> columns) {
+        return SampleTable.withErrors(
+                ONE_BAD_IN,
+                dialect,
+                columns.stream().map(SampleTables::withPlainErrors).toList());
+    }
+
+    /** Only errors that every contract rejects. A drafted one reads "n/a" as missing, and may ask whether a word among integers is a code. */
+    private static SampleColumn withPlainErrors(SampleColumn column) {
+        List<SampleError> errors = column.errors().stream()
+                .filter(error -> !(error.rule().equals("type") && column.type().endsWith("integer")))
+                .map(error -> error.text().equals("n/a") ? new SampleError(column.name(), "type", "1.2.3") : error)
+                .toList();
+        return new SampleColumn(column.name(), column.header(), column.type(), column.rules(), column.values(), errors);
     }
 
     /** Writes a number that is missing at times, from the least to below the bound. */
@@ -173,7 +190,7 @@ public final class SampleTables {
                     .under(CHANNEL_KINDS[(n - 1) % CHANNEL_KINDS.length].formatted(n)));
         }
         TextDialect dialect = TextDialect.of(Charset.forName("windows-1251"), ';', "\n", ',', List.of());
-        return SampleTable.withErrors(ONE_BAD_IN, dialect, columns);
+        return withErrors(dialect, columns);
     }
 
     /** A level that wanders. Half of the steps change nothing, as in recordings of slow things by a fast clock. */

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /** Generates the data of cases below one folder, once for each seed and scale. The same seed gives the same bytes. */
 public final class Generator {
     /** Data of another version are generated again. */
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
 
     private final Path root;
 
