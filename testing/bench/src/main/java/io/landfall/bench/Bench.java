@@ -107,7 +107,7 @@ public final class Bench implements Closeable {
 
     private void runCase(CaseData data, List<ContestantKind> contestants)
             throws IOException, InterruptedException, SQLException {
-        Agreement agreement = new Agreement(data.contents());
+        Agreement agreement = new Agreement(data.contents(), data.countingRows());
         List<ContestantKind> turn = new ArrayList<>(contestants);
         for (int run = 0; run <= order.runs(); run++) {
             for (ContestantKind kind : turn) {

@@ -50,6 +50,8 @@ final class BenchCommand implements Callable<Integer> {
             description = "big (1 x 1 GB), mid (200 x 5 MB), small (20,000 x 5 KB), wide (1 GB with 300 channels),"
                     + " people and trades (200 MB each), messy (big with a title, semicolons and a total row;"
                     + " only landfall runs it), workbook (an XLSX of 500,000 rows; only landfall and calamine run it),"
+                    + " keyed (big with a key; landfall and polars), merge (a million keyed rows into 20 million;"
+                    + " landfall and duckdb),"
                     + " or several with commas (default: ${DEFAULT-VALUE}).")
     private List<String> cases = List.of();
 
@@ -124,7 +126,7 @@ final class BenchCommand implements Callable<Integer> {
                             .orElseThrow(
                                     () -> Refusal.wrongInput(
                                             "--case " + Terminal.plain(name)
-                                                    + ": there is no such case; there are big, mid, small, wide, people, trades, messy, workbook")));
+                                                    + ": there is no such case; there are big, mid, small, wide, people, trades, messy, workbook, keyed, merge")));
         }
         return new ArrayList<>(chosen);
     }

@@ -61,6 +61,9 @@ public enum ContestantKind {
 
     /** Whether it can read the files of a case. */
     public boolean reads(BenchCase benchCase) {
+        if (benchCase.hasKey()) {
+            return this == LANDFALL || this == (benchCase == BenchCase.MERGE ? DUCKDB : POLARS);
+        }
         return switch (this) {
             case LANDFALL -> true;
             case CALAMINE -> benchCase == BenchCase.WORKBOOK;

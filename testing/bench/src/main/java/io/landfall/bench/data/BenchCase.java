@@ -11,6 +11,10 @@ public enum BenchCase {
     BIG("sensors", 1, 1_000_000_000L, "big: 1 file of 1 GB"),
     /** The rows of {@link #BIG} with a title, semicolons and a total row, under the same contract. Only Landfall reads it. */
     MESSY("sensors", 1, 1_000_000_000L, "messy: big with a title, semicolons and a total row"),
+    /** The rows of {@link #BIG} with their id as the key. */
+    KEYED(KeyedSensors.DATASET, 1, 1_000_000_000L, "keyed: big with a key"),
+    /** A file with new and updated rows for a large dataset. Its size is set in rows, not in bytes. */
+    MERGE(KeyedSensors.DATASET, 1, 0, "merge: a million keyed rows, a tenth of them updates, into 20 million"),
     /** Many files of ordinary size. */
     MID("sensors", 200, 5_000_000L, "mid: 200 files of 5 MB"),
     /** Very many tiny files. */
@@ -67,8 +71,16 @@ public enum BenchCase {
         return files == 1 ? Math.max(10_000, Math.round(fileBytes * scale)) : fileBytes;
     }
 
+    /** Whether its contract has a key. */
+    public boolean hasKey() {
+        return dataset.equals(KeyedSensors.DATASET);
+    }
+
     /** The contract's document. */
     public String contract() {
+        if (hasKey()) {
+            return KeyedSensors.contract();
+        }
         return this == WORKBOOK ? OrdersWorkbook.CONTRACT : SampleTables.contract(dataset);
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param contents what the files hold, known from generating them
  */
 public record CaseData(Path folder, Contents contents) {
+    static final String EARLIER = "earlier";
     private static final String CONTENTS = "contents.json";
     private static final String WITHOUT_RULES = "-without-rules";
 
@@ -78,6 +80,19 @@ public record CaseData(Path folder, Contents contents) {
     /** Whether the data are a workbook, not text. */
     public boolean isWorkbook() {
         return contents.name().equals(BenchCase.WORKBOOK.word());
+    }
+
+    /** The rows that a contestant has stored before its clock starts, if the case is a merge. */
+    public Optional<CaseData> earlier() throws IOException {
+        Path earlier = folder.resolve(EARLIER);
+        return isWhole(earlier) ? Optional.of(read(earlier)) : Optional.empty();
+    }
+
+    /** The good rows, with the earlier ones that they don't update. */
+    public long countingRows() throws IOException {
+        long updates = contents.good() / KeyedSensors.ONE_UPDATE_IN;
+        return contents.good()
+                + earlier().map(old -> old.contents().good() - updates).orElse(0L);
     }
 
     /** Folder with the files and nothing else. */

@@ -28,6 +28,9 @@ public final class Generator {
         if (benchCase == BenchCase.WORKBOOK) {
             return workbook(benchCase, root.resolve(folder), scale, seed);
         }
+        if (benchCase == BenchCase.MERGE) {
+            return merge(benchCase, root.resolve(folder), scale, seed);
+        }
         return data(benchCase, folder, benchCase.files(scale), benchCase.fileBytes(scale), seed);
     }
 
@@ -49,6 +52,23 @@ public final class Generator {
         }
         prepare(benchCase, folder);
         SampleTable.Content content = OrdersWorkbook.write(folder.resolve("data/orders.xlsx"), scale, seed);
+        return ofOneFile(benchCase, folder, seed, content);
+    }
+
+    private static CaseData merge(BenchCase benchCase, Path folder, double scale, long seed) throws IOException {
+        if (CaseData.isWhole(folder)) {
+            return CaseData.read(folder);
+        }
+        Path earlier = folder.resolve(CaseData.EARLIER);
+        prepare(benchCase, folder);
+        prepare(benchCase, earlier);
+        KeyedSensors rows = new KeyedSensors(scale, seed);
+        ofOneFile(benchCase, earlier, seed, rows.writeEarlier(earlier.resolve("data/earlier.csv")));
+        return ofOneFile(benchCase, folder, seed, rows.writeLater(folder.resolve("data/later.csv")));
+    }
+
+    private static CaseData ofOneFile(BenchCase benchCase, Path folder, long seed, SampleTable.Content content)
+            throws IOException {
         CaseData made = new CaseData(
                 folder,
                 new CaseData.Contents(
@@ -70,7 +90,7 @@ public final class Generator {
             return CaseData.read(folder);
         }
         prepare(benchCase, folder);
-        SampleTable table = SampleTables.of(benchCase.dataset());
+        SampleTable table = SampleTables.of(benchCase.hasKey() ? KeyedSensors.TABLE : benchCase.dataset());
         Map<String, Long> rejects = new TreeMap<>();
         long rows = 0;
         long bytes = 0;

@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * DuckDB in its own process over JDBC: reads CSV, casts, checks, and writes good and bad rows as Parquet. It knows no
@@ -24,10 +25,12 @@ import java.util.Map;
 public final class DuckDb implements Contestant {
     private final Connection connection;
     private final Path datasets;
+    private final Path folder;
 
     /** Opens an in-memory database with so many threads. */
     public DuckDb(ContestantOptions options) throws SQLException {
         datasets = options.datasets();
+        folder = options.folder();
         connection = DriverManager.getConnection("jdbc:duckdb:");
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET threads=" + options.threads());
@@ -41,6 +44,7 @@ public final class DuckDb implements Contestant {
 
     @Override
     public Outcome run(CaseData data, Path output) throws IOException {
+        Optional<Path> earlier = earlierRows(data);
         ProcessMeter meter = ProcessMeter.ofThisProcess();
         long begin = System.nanoTime();
         DatasetContract contract = data.contract();
@@ -56,6 +60,9 @@ public final class DuckDb implements Contestant {
                 statement.execute("CREATE OR REPLACE VIEW input AS " + good.replace(" FROM", ", rowid AS _row FROM"));
                 statement.execute(Files.readString(beside).replace("CREATE VIEW", "CREATE OR REPLACE VIEW"));
                 good = "SELECT * FROM result WHERE _row NOT IN (SELECT _row FROM rejected)";
+            }
+            if (earlier.isPresent()) {
+                good = merged(good, earlier.get(), contract);
             }
             copy(statement, good, output, "good");
             copy(statement, "SELECT " + sql.badColumns() + " FROM checked WHERE broken IS NOT NULL", output, "bad");
@@ -73,6 +80,26 @@ public final class DuckDb implements Contestant {
                 List.of(output.resolve("good/**/*.parquet").toString()),
                 List.of(output.resolve("bad/**/*.parquet").toString()),
                 Map.of());
+    }
+
+    /** The table that a merge goes into. It is written once, and not measured. */
+    private Optional<Path> earlierRows(CaseData data) throws IOException {
+        Optional<CaseData> earlier = data.earlier();
+        Path output = folder.resolve("earlier-" + data.folder().getFileName());
+        if (earlier.isPresent() && !Files.exists(output)) {
+            run(earlier.get(), output);
+        }
+        return earlier.map(any -> output.resolve("good/rows.parquet"));
+    }
+
+    /** Parquet can't be updated, so the table is written anew. */
+    private static String merged(String good, Path earlier, DatasetContract contract) {
+        return "FROM read_parquet(%s) ANTI JOIN (%s) USING (%s) UNION ALL %s"
+                .formatted(
+                        DuckDbColumns.text(earlier.toString()),
+                        good,
+                        String.join(", ", contract.fileRules().keys().get(0)),
+                        good);
     }
 
     private static void copy(Statement statement, String select, Path output, String kind) throws SQLException {

@@ -114,6 +114,8 @@ public final class Polars implements Contestant {
                 formats.put(column.name(), RuleSql.strptime(day.format(), ""));
             }
         }
+        ArrayNode unique = request.putArray("unique");
+        contract.fileRules().keys().forEach(key -> unique.add(key.get(0))); // the keys of all cases have one column
         ArrayNode files = request.putArray("files");
         data.files().forEach(file -> files.add(file.toString()));
         RuleSql ofText = new RuleSql(

@@ -12,12 +12,14 @@ import java.util.TreeMap;
  */
 public final class Agreement {
     private final Contents contents;
+    private final long rows;
     private Optional<Stored> first = Optional.empty();
 
     private record Stored(String contestant, String digest) {}
 
-    /** The runs of one case. */
-    public Agreement(Contents contents) {
+    /** The runs of one case, each of which must end with so many good rows. */
+    public Agreement(Contents contents, long rows) {
+        this.rows = rows;
         this.contents = contents;
     }
 
@@ -28,7 +30,7 @@ public final class Agreement {
      * @throws Refusal naming contestant, case, what was expected and what came
      */
     public void check(String contestant, ParquetDigest.Rows good, Map<String, Long> rejects) {
-        require(contestant, "good rows", contents.good(), good.rows(), "the generator");
+        require(contestant, "good rows", rows, good.rows(), "the generator");
         require(
                 contestant,
                 "bad rows by rule",

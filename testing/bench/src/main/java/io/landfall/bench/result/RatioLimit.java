@@ -18,6 +18,8 @@ public record RatioLimit(String caseName, String contestant, double wall) {
             new RatioLimit("mid", "polars", 0.8),
             new RatioLimit("mid", "spark-stages", 0.15),
             new RatioLimit("small", "polars", 0.8),
+            new RatioLimit("keyed", "polars", 1),
+            new RatioLimit("merge", "duckdb", 1),
             new RatioLimit("workbook", "calamine", 0.7));
 
     /** The limits of {@code ./landfall draft}. */

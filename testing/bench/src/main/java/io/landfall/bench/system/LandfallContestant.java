@@ -11,6 +11,7 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.event.EventData.FileSealed;
 import io.landfall.contract.internal.cloud.Announcements;
 import io.landfall.contract.internal.formula.FormulaPreview;
+import io.landfall.contract.internal.history.History;
 import io.landfall.contract.json.Json;
 import io.landfall.local.process.FolderTree;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -92,9 +94,16 @@ public final class LandfallContestant implements Contestant {
     public Outcome run(CaseData data, Path output) throws IOException, InterruptedException {
         try {
             String dataset = newDataset(data);
+            if (data.earlier().isPresent()) {
+                fetch(events.sealedFiles(), output);
+                DiskCache.flush();
+            }
             Pass complete = toSealed(data, dataset, true);
             List<FileSealed> sealed = events.sealedFiles();
             fetch(sealed, output);
+            if (data.earlier().isPresent()) {
+                CountingRows.keep(History.read(system.files(), dataset).state(), output.resolve("good"));
+            }
             // HDFS deletes in the background, so the first pass is removed from there only after the second.
             FolderTree.remove(system.inbox().resolve(dataset));
             String second = newDataset(data);
@@ -133,6 +142,10 @@ public final class LandfallContestant implements Contestant {
     private String newDataset(CaseData data) throws IOException, InterruptedException {
         String dataset = datasets.copyOf(data.contents().dataset());
         TimeUnit.MILLISECONDS.sleep(NEW_CONTRACT.toMillis());
+        Optional<CaseData> earlier = data.earlier();
+        if (earlier.isPresent()) {
+            toSealed(earlier.get(), dataset, true);
+        }
         DiskCache.flush();
         return dataset;
     }

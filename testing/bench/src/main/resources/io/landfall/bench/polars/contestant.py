@@ -2,7 +2,7 @@
 
 Prints its process id when it is ready. Then reads one JSON request a line, and prints "done" after each.
 In a request, `types` has the SQL type of each column, and `rules` has SQL for when each column:rule is broken.
-`text_rules` is the same for columns of text, each with its value in typed_<column>.
+`text_rules` is the same for columns of text, each with its value in typed_<column>. `unique` lists the columns that are keys.
 """
 
 import json
@@ -35,6 +35,12 @@ def write_good(request, rows, conditions, values, name, kept=pl.all()):
 def write(request, rows, rules, values):
     """Only bad rows get the name of their rule: for all rows, that would double the time."""
     conditions = {name: pl.sql_expr(sql) for name, sql in rules.items()}
+    for name in request.unique:
+        # Only a valid row takes its key.
+        valid = ~pl.any_horizontal(list(conditions.values())).fill_null(False)
+        repeats = ~pl.when(valid).then(pl.col("typed_" + name)).is_first_distinct()
+        rows = rows.with_columns(repeats.alias("repeats_" + name))
+        conditions[name + ":unique"] = pl.col("repeats_" + name)
     bad = write_good(request, rows, list(conditions.values()), values, "rows").rechunk()
     reason = pl.coalesce(pl.when(broken).then(pl.lit(name)) for name, broken in conditions.items())
     parts = pl.col("broken").str.split_exact(":", 1).struct.rename_fields(["column", "rule"]).struct.unnest()

@@ -117,7 +117,7 @@ class BenchmarkTableTest {
     @Test
     void refusesWhoStoredOtherRowsAndSaysWho() {
         Contents contents = new Contents(1, "big", "sensors", 1, 1, 1000, 100, Map.of("id:type", 2L));
-        Agreement agreement = new Agreement(contents);
+        Agreement agreement = new Agreement(contents, contents.good());
         agreement.check("plain", new ParquetDigest.Rows(98, "abc"), Map.of("id:type", 2L));
 
         assertThatThrownBy(() -> agreement.check("duckdb", new ParquetDigest.Rows(97, "abc"), Map.of("id:type", 2L)))
