@@ -112,7 +112,7 @@ build_job() {
   check_maven
   remove_other_versions classes maven-status # running processes may still need the jars
   compgen -G "$root/deploy/local/target/landfall-*-$(source_version).jar" >/dev/null ||
-    echo "Only the job is upgraded. Reports may fail until ./landfall down and ./landfall up; see docs/upgrading.md." >&2
+    echo "Only the job is upgraded. Reports may fail until ./landfall down and ./landfall up; see docs/server/upgrading.md." >&2
   echo "Building the job."
   (cd "$root" && mvn -B -q -Dquick -Dmaven.test.skip=true -Dstyle.color=never -pl flink-job -am package) ||
     fail "The build of the job failed; the current job keeps running"

@@ -1,4 +1,4 @@
-# Daily weather of several stations. docs/contracts.md explains every key.
+# Daily weather of several stations. docs/reference/datasets/contracts.md explains every key.
 apiVersion: v3.1.0
 kind: DataContract
 id: climate-daily

@@ -1,4 +1,4 @@
-# Hourly climate normals of one station. docs/contracts.md explains every key.
+# Hourly climate normals of one station. docs/reference/datasets/contracts.md explains every key.
 apiVersion: v3.1.0
 kind: DataContract
 id: climate-hourly

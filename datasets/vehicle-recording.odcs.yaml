@@ -1,4 +1,4 @@
-# A recording of a measuring system on board a car. docs/contracts.md explains every key.
+# A recording of a measuring system on board a car. docs/reference/datasets/contracts.md explains every key.
 # The files' last column has no name and no values; no column here names it, so it is left out.
 apiVersion: v3.1.0
 kind: DataContract
@@ -399,7 +399,7 @@ schema:
             arguments:
               validValues: [стоянка, разгон, движение, торможение]
             mustBe: 0
-      # The files don't have the following columns. docs/formulas.md and docs/recordings.md explain them.
+      # The files don't have the following columns. docs/reference/datasets/formulas.md and docs/reference/datasets/recordings.md explain them.
       - name: deceleration_g
         businessName: Deceleration
         logicalType: number

@@ -1,4 +1,4 @@
-# When somebody has to do something. docs/monitoring.md lists them; alerts.test.yml tries them: promtool test rules alerts.test.yml
+# When somebody has to do something. docs/reference/operation/monitoring.md lists them; alerts.test.yml tries them: promtool test rules alerts.test.yml
 groups:
   - name: landfall
     rules:

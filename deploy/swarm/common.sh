@@ -46,10 +46,10 @@ refuse_open_password() { # refuse_open_password SETTING-OF-ADDRESS SETTING-OF-PA
 accept_retired_settings() {
   if [ -n "${OPERATOR_IMAGE:-}" ]; then
     export DEPLOYER_IMAGE=${DEPLOYER_IMAGE:-$OPERATOR_IMAGE}
-    echo "OPERATOR_IMAGE is now called DEPLOYER_IMAGE; $DEPLOYER_IMAGE must be an image of this release (docs/upgrading.md)" >&2
+    echo "OPERATOR_IMAGE is now called DEPLOYER_IMAGE; $DEPLOYER_IMAGE must be an image of this release (docs/server/upgrading.md)" >&2
   fi
   [ -z "${LANDFALL_TEMPLATES:-}" ] ||
-    echo "LANDFALL_TEMPLATES is ignored: LANDFALL_REPORTS replaces it, where each form is a folder with its Word template (docs/upgrading.md)" >&2
+    echo "LANDFALL_TEMPLATES is ignored: LANDFALL_REPORTS replaces it, where each form is a folder with its Word template (docs/server/upgrading.md)" >&2
 }
 
 # The host that has what there can be one of only: NameNode, Kafka, ZooKeeper, JobManager, the swarm's manager.
@@ -114,7 +114,7 @@ check_swarm() {
   main=$(main_host)
   other=$(other_host)
   [ "$(docker info --format '{{.Swarm.ControlAvailable}}')" = true ] ||
-    fail "this is not a manager of a swarm; docs/two-hosts.md says how to make one"
+    fail "this is not a manager of a swarm; docs/reference/operation/two-hosts.md says how to make one"
   nodes=$(docker node ls -q)
   if [ "$(wc -l <<<"$nodes")" -eq 1 ] && ! has_node "$main"; then
     docker node update --label-add "landfall.host=$main" "$nodes" >/dev/null
@@ -125,7 +125,7 @@ check_swarm() {
     fail "no node has the label landfall.host=$other: docker node update --label-add landfall.host=$other <node>"
   has_node "$other" ||
     echo "host $main works alone: there is one copy of everything, and nothing goes on while it is down." \
-      "Make backups (docs/backup.md), or add a second host (docs/two-hosts.md)"
+      "Make backups (docs/reference/operation/backup.md), or add a second host (docs/reference/operation/two-hosts.md)"
 }
 
 # One network for all services. Encrypted, unless the kernels can't.

@@ -13,7 +13,7 @@ Usage: deploy/swarm/take-over.sh [--yes] [options of deploy.sh]
 
 Run on the host that is left when the main host, which has the NameNode, Kafka and the swarm's manager, is lost for good.
 This host becomes a swarm of its own, HDFS goes on from the copy of its metadata that is kept here, and everything is
-started here. What happened after that copy is done again, from what still lies in the inbox. docs/what-survives-what.md
+started here. What happened after that copy is done again, from what still lies in the inbox. docs/reference/operation/what-survives-what.md
 says what that means. The lost host must never be turned on again with its old data: install it anew.
 
   --yes   don't ask

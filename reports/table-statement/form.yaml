@@ -1,4 +1,4 @@
-# A statement of amounts by month and item, as an Excel sheet with formulas. docs/excel-forms.md explains it.
+# A statement of amounts by month and item, as an Excel sheet with formulas. docs/reference/reports/excel-forms.md explains it.
 title:
   en: "Statement: {{report.title}}, {{report.from_day}} to {{report.to_day}}"
   ru: "Ведомость: {{report.title}}, {{report.from_day}} – {{report.to_day}}"

@@ -1,4 +1,4 @@
-# Totals of any table by month, sender and category. Drafted contracts name it. docs/table-totals.md explains its tables.
+# Totals of any table by month, sender and category. Drafted contracts name it. docs/reference/reports/table-totals.md explains its tables.
 title:
   en: "{{report.title}}: totals"
   ru: "{{report.title}}: итоги"

@@ -164,7 +164,7 @@ class OverviewTest {
 
     @Test
     @Tag("long")
-    @SuppressWarnings("SystemOut") // the figures of docs/senders.md
+    @SuppressWarnings("SystemOut") // the figures of docs/reference/people/senders.md
     void answersQuicklyWithAHundredThousandFiles() throws Exception {
         try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
             FileRef file = offices.store("a.csv", "North", "2026-02-01", 1, 1);

@@ -106,7 +106,7 @@ class TokensTest {
         }
         assertThat(List.of(
                         description.root().at("/info/description").asText(),
-                        Files.readString(Path.of("../docs/api.md"))))
+                        Files.readString(Path.of("../docs/reference/programs/api.md"))))
                 .allSatisfy(text -> assertThat(text)
                         .contains(
                                 TokenGate.MAX_REQUESTS_OF_A_TOKEN + " requests of a token at a time, and "
@@ -442,7 +442,7 @@ class TokensTest {
 
     private static Process example(String token, String... arguments) throws IOException {
         ProcessBuilder builder =
-                new ProcessBuilder("python3", "../docs/api-example.py", offices.address(API)).redirectErrorStream(true);
+                new ProcessBuilder("python3", "../docs/reference/programs/api-example.py", offices.address(API)).redirectErrorStream(true);
         builder.command().addAll(List.of(arguments));
         builder.environment().putAll(Map.of("TOKEN", token, "no_proxy", "127.0.0.1"));
         return builder.start();

@@ -26,7 +26,7 @@ import picocli.CommandLine;
 
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CommandTreeTest {
-    private static final Path PAGE = Path.of("../docs/commands.md");
+    private static final Path PAGE = Path.of("../docs/reference/commands.md");
     private static final String MARK =
             "<!-- CommandTreeTest writes the rest of this page. The script prints help from it. -->\n";
 
@@ -74,7 +74,7 @@ class CommandTreeTest {
     @Test
     void theScriptShowsHelpBeforeAnythingIsBuilt() throws Exception {
         for (String path :
-                List.of("landfall", "pom.xml", "build/sources.sh", "deploy/settings.sh", "docs/commands.md")) {
+                List.of("landfall", "pom.xml", "build/sources.sh", "deploy/settings.sh", "docs/reference/commands.md")) {
             Files.createDirectories(root.resolve(path).getParent());
             Files.copy(Path.of("..", path), root.resolve(path));
         }

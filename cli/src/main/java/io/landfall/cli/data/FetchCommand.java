@@ -96,7 +96,7 @@ public final class FetchCommand implements Callable<Integer> {
                 .filter(ApiSource.class::isInstance)
                 .map(ApiSource.class::cast)
                 .orElseThrow(() -> Refusal.wrongInput(
-                        dataset + " has no API: its contract names none in servers; docs/rows-from-apis.md shows how"));
+                        dataset + " has no API: its contract names none in servers; docs/reference/files/rows-from-apis.md shows how"));
         if (source.period().isEmpty()) {
             throw Refusal.wrongInput(
                     "the API of " + dataset + " only has what there is now: its address names no days, such as {from}");

@@ -51,7 +51,7 @@ public final class InstallCommand implements Callable<Integer> {
         Path file = Files.writeString(Files.createDirectories(folder).resolve("landfall.service"), unit);
         String user = System.getProperty("user.name");
         if (user.equals("root")) {
-            terminal.complain("this unit runs Landfall as root; an ordinary user is safer (docs/guides/server.md)");
+            terminal.complain("this unit runs Landfall as root; an ordinary user is safer (docs/server/install.md)");
         }
         terminal.say("Wrote " + file + ". This starts Landfall now and at each boot:");
         terminal.say("  sudo loginctl enable-linger " + user);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The SQL of a contract, which goes over the typed rows of each file.
  *
- * @param text views and macros of the file beside the contract; see {@code docs/sql.md}
+ * @param text views and macros of the file beside the contract; see {@code docs/reference/datasets/sql.md}
  * @param tables names of the views that are stored as further tables of each file
  * @param lists small tables that lie beside the contract, as CSV, by name
  * @param datasets others whose rows the SQL reads

@@ -96,7 +96,7 @@ final class ContractSqlParser {
                         place,
                         MessageExcerpt.quoted(name)
                                 + " is a further table, which only SQL beside the contract can make;"
-                                + " docs/sql.md shows how");
+                                + " docs/reference/datasets/sql.md shows how");
             } else if (RESERVED.contains(name) || tables.contains(name)) {
                 problems.value(place, MessageExcerpt.quoted(name) + " is taken; choose another name");
             }

@@ -81,7 +81,7 @@ final class ContractYaml {
 
     private ContractDocument document() throws IOException {
         if (parser.nextToken() == null) {
-            throw refused(file, 1, 1, "is empty; docs/contracts.md shows a complete contract");
+            throw refused(file, 1, 1, "is empty; docs/reference/datasets/contracts.md shows a complete contract");
         }
         JsonNode root = node(JsonPointer.empty(), parser.currentTokenLocation(), 0);
         if (parser.nextToken() != null) {

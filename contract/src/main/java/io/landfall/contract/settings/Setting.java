@@ -90,7 +90,7 @@ public enum Setting {
             Kind.SECRET,
             "",
             "Logins and certificates for other people's Kafka brokers and schema registries, in YAML;"
-                    + " docs/rows-from-topics.md."),
+                    + " docs/reference/files/rows-from-topics.md."),
     /** Proxy. */
     PROXY(
             Kind.TEXT,
@@ -111,7 +111,7 @@ public enum Setting {
     REPORTS(
             Kind.PATH,
             "reports",
-            "Folder with the forms of reports, each a folder with a Word template and queries; docs/reports.md."),
+            "Folder with the forms of reports, each a folder with a Word template and queries; docs/reference/reports/forms.md."),
     /** Time for a report. */
     REPORT_TIME(Kind.DURATION, "30m", "How long the queries of a report may take. Then it fails."),
     /** Spark UI. */

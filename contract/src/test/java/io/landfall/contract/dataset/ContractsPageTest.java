@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Runs what {@code docs/contracts.md} shows. */
+/** Runs what {@code docs/reference/datasets/contracts.md} shows. */
 class ContractsPageTest {
-    private static final Path PAGE = TestContracts.ROOT.resolve("docs/contracts.md");
+    private static final Path PAGE = TestContracts.ROOT.resolve("docs/reference/datasets/contracts.md");
 
     @Test
     void theShortExampleIsARightContract() throws IOException {
@@ -63,7 +63,7 @@ class ContractsPageTest {
 
     @Test
     void thePageOfReportsNamesEveryRoleAndOptionOfEachForm() throws IOException {
-        String page = Files.readString(TestContracts.ROOT.resolve("docs/reports.md"));
+        String page = Files.readString(TestContracts.ROOT.resolve("docs/reference/reports/forms.md"));
         Path forms = TestContracts.ROOT.resolve("reports");
         assertThat(FormFolder.names(forms)).contains("climate-summary", "data-quality", "recording-summary");
         for (String name : FormFolder.names(forms)) {

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds the examples of {@code docs/events.md} to the code. {@code mvn -Dquick test -pl contract
+ * Holds the examples of {@code docs/reference/programs/events.md} to the code. {@code mvn -Dquick test -pl contract
  * -Dtest=EventsPageTest -Dpage.write=true} writes them anew.
  */
 class EventsPageTest {
-    private static final Path PAGE = Path.of("../docs/events.md");
+    private static final Path PAGE = Path.of("../docs/reference/programs/events.md");
     private static final String FIRST = "\n## landfall.";
 
     @Test

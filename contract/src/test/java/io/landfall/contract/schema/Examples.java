@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One event of each type, as a run over a sample would publish it; {@code docs/events.md} shows the same. */
+/** One event of each type, as a run over a sample would publish it; {@code docs/reference/programs/events.md} shows the same. */
 final class Examples {
     static final FileRef FILE =
             new FileRef("vehicle-recording", FileRef.idOf("vehicle-recording", "run-0417.csv"), 1, "run-0417.csv");

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code docs/macros.svg} shows what macros do. {@code mvn -Dquick test -pl flink-job -am -Dtest=MacrosPictureTest
+ * {@code docs/pictures/macros.svg} shows what macros do. {@code mvn -Dquick test -pl flink-job -am -Dtest=MacrosPictureTest
  * -Dsurefire.failIfNoSpecifiedTests=false -Dpage.write=true} draws it anew.
  */
 class MacrosPictureTest {
-    private static final Path PICTURE = Path.of("../docs/macros.svg");
+    private static final Path PICTURE = Path.of("../docs/pictures/macros.svg");
     private static final int ROWS = 90;
     private static final int WIDTH = 400;
     private static final int HEIGHT = 190;

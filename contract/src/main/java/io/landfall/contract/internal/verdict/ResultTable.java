@@ -6,7 +6,7 @@ import io.landfall.contract.ledger.Part;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The further tables that the SQL step writes by itself, if the contract has what they are about. See {@code docs/recordings.md}. */
+/** The further tables that the SQL step writes by itself, if the contract has what they are about. See {@code docs/reference/datasets/recordings.md}. */
 public enum ResultTable {
     VERDICT("verdict STRING, exceedances BIGINT"),
     LIMITS("number BIGINT, column_name STRING, at_least DOUBLE, at_most DOUBLE, seconds DOUBLE, phase STRING,"

@@ -29,7 +29,7 @@ final class MigrationWait {
             String state = system.flink()
                     .lastFailure(job.get().id())
                     .map(failure -> "trying again after: " + Terminal.plain(failure))
-                    .orElse("the data are of Landfall 0.1; its files land again (docs/upgrading.md)");
+                    .orElse("the data are of Landfall 0.1; its files land again (docs/server/upgrading.md)");
             if (!state.equals(shown)) {
                 report.accept(state);
             }

@@ -12,7 +12,7 @@ import java.util.Locale;
 
 /**
  * One input into one target, which must not throw and must not work longer than a second: for Jazzer, for the inputs that
- * are kept, and by hand. See docs/fuzzing.md.
+ * are kept, and by hand. See docs/development/fuzzing.md.
  */
 public final class Fuzz {
     /** System property that names the target. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The fuzzer's seeds, what it found once, and some thousand damaged copies of them: see docs/fuzzing.md. */
+/** The fuzzer's seeds, what it found once, and some thousand damaged copies of them: see docs/development/fuzzing.md. */
 class FuzzCorpusTest {
     private static final Path CORPORA = Path.of("src/test/resources/fuzz");
     private static final long SEED = 20260106;

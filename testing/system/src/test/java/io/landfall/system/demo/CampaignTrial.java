@@ -17,7 +17,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.Select;
 
-/** Follows docs/guides/recording.md with two of its runs. The expected figures are read from their files. */
+/** Follows docs/start/recording.md with two of its runs. The expected figures are read from their files. */
 final class CampaignTrial {
     private static final String VERDICTS = "SELECT name, verdict FROM brakes_verdict JOIN files USING (_file)";
 

@@ -15,7 +15,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** Follows {@code docs/guides/offices.md} in Russian, in a real browser and with every real process behind it. */
+/** Follows {@code docs/start/offices.md} in Russian, in a real browser and with every real process behind it. */
 final class OfficesTrial {
 
     private static final String FILES = "/datasets/otgruzki/files";

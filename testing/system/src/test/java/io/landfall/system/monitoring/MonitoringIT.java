@@ -155,7 +155,7 @@ class MonitoringIT {
     void everyAlertIsEvaluatedAndNamesMetricsThatExist() throws Exception {
         List<JsonNode> rules = prometheus.rules();
         assertThat(rules).hasSizeGreaterThan(15);
-        String page = Files.readString(Path.of("../../docs/monitoring.md"));
+        String page = Files.readString(Path.of("../../docs/reference/operation/monitoring.md"));
         for (JsonNode rule : rules) {
             String name = rule.path("name").asText();
             await(
