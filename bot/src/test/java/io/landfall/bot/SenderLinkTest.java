@@ -166,7 +166,11 @@ class SenderLinkTest {
         new SenderInbox(
                         offices.lone.database,
                         new InboxFolder(
-                                folder.resolve("inbox"), "", dataset -> dataset, new FreeSpace(List.of()), (path, staged) -> {}),
+                                folder.resolve("inbox"),
+                                "",
+                                dataset -> dataset,
+                                new FreeSpace(List.of()),
+                                (path, staged) -> {}),
                         Clock.offset(Clock.systemUTC(), Duration.ofMinutes(11)))
                 .removeLeftovers(datasets);
         assertThat(north.list()).hasSize(31).allMatch(name -> name.endsWith(".csv"));

@@ -441,8 +441,9 @@ class TokensTest {
     }
 
     private static Process example(String token, String... arguments) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder("python3", "../docs/reference/programs/api-example.py", offices.address(API)).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(
+                        "python3", "../docs/reference/programs/api-example.py", offices.address(API))
+                .redirectErrorStream(true);
         builder.command().addAll(List.of(arguments));
         builder.environment().putAll(Map.of("TOKEN", token, "no_proxy", "127.0.0.1"));
         return builder.start();

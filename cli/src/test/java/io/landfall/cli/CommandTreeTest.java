@@ -73,8 +73,8 @@ class CommandTreeTest {
 
     @Test
     void theScriptShowsHelpBeforeAnythingIsBuilt() throws Exception {
-        for (String path :
-                List.of("landfall", "pom.xml", "build/sources.sh", "deploy/settings.sh", "docs/reference/commands.md")) {
+        for (String path : List.of(
+                "landfall", "pom.xml", "build/sources.sh", "deploy/settings.sh", "docs/reference/commands.md")) {
             Files.createDirectories(root.resolve(path).getParent());
             Files.copy(Path.of("..", path), root.resolve(path));
         }

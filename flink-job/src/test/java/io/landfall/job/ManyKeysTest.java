@@ -28,7 +28,8 @@ class ManyKeysTest {
 
     @Test
     void sealsTheFirstRowOfEachKeyOfAFileWithTwoSplits(@TempDir Path folder, @TempDir Path scratch) throws Exception {
-        String contract = CONTRACT.replace(", transformLogic: turn * 2", "") + "      - {name: note, logicalType: string}\n";
+        String contract =
+                CONTRACT.replace(", transformLogic: turn * 2", "") + "      - {name: note, logicalType: string}\n";
         try (Writer out = Files.newBufferedWriter(folder.resolve("a.csv"))) {
             out.write("id,turn,note\n");
             for (int n = 0; n < 70_010; n++) {

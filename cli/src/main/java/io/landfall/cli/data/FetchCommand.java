@@ -95,8 +95,10 @@ public final class FetchCommand implements Callable<Integer> {
                 .source()
                 .filter(ApiSource.class::isInstance)
                 .map(ApiSource.class::cast)
-                .orElseThrow(() -> Refusal.wrongInput(
-                        dataset + " has no API: its contract names none in servers; docs/reference/files/rows-from-apis.md shows how"));
+                .orElseThrow(
+                        () -> Refusal.wrongInput(
+                                dataset
+                                        + " has no API: its contract names none in servers; docs/reference/files/rows-from-apis.md shows how"));
         if (source.period().isEmpty()) {
             throw Refusal.wrongInput(
                     "the API of " + dataset + " only has what there is now: its address names no days, such as {from}");

@@ -53,8 +53,8 @@ public final class Logins {
         } catch (JacksonException e) {
             // The parser's message would quote the line.
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-            throw new InvalidSettingsException(List.of(problem(
-                    "near line " + line + ": must be YAML as in docs/reference/files/rows-from-topics.md; put passwords in quotes")));
+            throw new InvalidSettingsException(List.of(problem("near line " + line
+                    + ": must be YAML as in docs/reference/files/rows-from-topics.md; put passwords in quotes")));
         }
     }
 

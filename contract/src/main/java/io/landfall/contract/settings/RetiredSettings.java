@@ -29,7 +29,8 @@ public final class RetiredSettings {
     public static List<String> warnings(Map<String, String> environment) {
         return ALL.stream()
                 .filter(retired -> retired.isIn(environment))
-                .map(retired -> retired.variable() + " is ignored: " + retired.replacement() + " (docs/server/upgrading.md)")
+                .map(retired ->
+                        retired.variable() + " is ignored: " + retired.replacement() + " (docs/server/upgrading.md)")
                 .toList();
     }
 

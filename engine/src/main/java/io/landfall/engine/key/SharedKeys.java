@@ -91,7 +91,8 @@ public final class SharedKeys implements Closeable {
         KeyBuckets shared = new KeyBuckets(files.size());
         found.add(shared);
         int[] splits = overlapping(files);
-        long keys = IntStream.of(splits).mapToLong(split -> files.get(split).keys()).sum();
+        long keys =
+                IntStream.of(splits).mapToLong(split -> files.get(split).keys()).sum();
         int count = (int) Math.min(MAX_PARTITIONS, 1 + keys / PARTITION_KEYS);
         try (KeyBuckets partitions = new KeyBuckets(count)) {
             for (int split : splits) {
@@ -104,7 +105,10 @@ public final class SharedKeys implements Closeable {
                 compare(partitions, partition, shared);
             }
         }
-        return IntStream.of(splits).filter(split -> shared.size(split) > 0).boxed().toList();
+        return IntStream.of(splits)
+                .filter(split -> shared.size(split) > 0)
+                .boxed()
+                .toList();
     }
 
     private void compare(KeyBuckets partitions, int partition, KeyBuckets shared) throws IOException {

@@ -49,6 +49,7 @@ public record RangeContext(
 
     /** The result of a split. Only storage looks into it. */
     public interface Stored {}
+
     private static final LandedFile NO_FILE = new LandedFile(
             new FileRef(Layout.NO_DATASET, "0".repeat(16), 1, ""),
             0,

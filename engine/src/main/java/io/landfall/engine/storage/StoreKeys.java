@@ -23,8 +23,11 @@ public final class StoreKeys {
         UnitSplit split = batch.context().split();
         try (SeenKeys seen = batch.keys().get()) {
             List<KeyFile> files = new ArrayList<>();
-            for (int key = 0; key < batch.context().contract().fileRules().keys().size(); key++) {
-                WriteBehind.PendingFile out = writes.create(Layout.keys(split.unit(), split.date(), split.index(), key));
+            for (int key = 0;
+                    key < batch.context().contract().fileRules().keys().size();
+                    key++) {
+                WriteBehind.PendingFile out =
+                        writes.create(Layout.keys(split.unit(), split.date(), split.index(), key));
                 files.add(seen.write(key, out.path(), out));
                 out.publish();
             }

@@ -76,7 +76,9 @@ final class UniqueKeys {
             }
             if (batch.isLast() && hasStart && context.isLastOfFile()) {
                 end().close();
-            } else if (batch.isLast() && context.lastOfSplit() && context.split().count() > 1) {
+            } else if (batch.isLast()
+                    && context.lastOfSplit()
+                    && context.split().count() > 1) {
                 return Optional.of(end());
             }
             return Optional.empty();
@@ -116,7 +118,8 @@ final class UniqueKeys {
                 batch.context().range().entry(), new RowPlace(sheet, batch.line(0)), batch.line(batch.rows() - 1));
         for (int index = 0; index < keys.size(); index++) {
             Key key = keys.get(index);
-            List<ColumnVector> columns = key.columns().stream().map(vectors::get).toList();
+            List<ColumnVector> columns =
+                    key.columns().stream().map(vectors::get).toList();
             hashes.begin(batch, lineBefore, columns, broken);
             for (int column = 0; column < columns.size(); column++) {
                 hashes.add(columns.get(column), seen.order(index, column));
@@ -127,7 +130,9 @@ final class UniqueKeys {
                 if (earlier > 0) {
                     reasons.put(
                             hashes.row(n),
-                            Message.of("row.unique").with("columns", key.names()).with("line", line(earlier, sheet)));
+                            Message.of("row.unique")
+                                    .with("columns", key.names())
+                                    .with("line", line(earlier, sheet)));
                     broken.add(hashes.row(n), key.columns().get(0), RULE);
                 }
             }

@@ -41,7 +41,10 @@ class SpilledKeysTest {
 
             assertThat(buckets.size(1)).isEqualTo(10_000);
             assertThat(read)
-                    .isEqualTo(LongStream.range(0, 10_000).map(n -> 6 * n + 2).boxed().toList());
+                    .isEqualTo(LongStream.range(0, 10_000)
+                            .map(n -> 6 * n + 2)
+                            .boxed()
+                            .toList());
         }
     }
 }

@@ -73,7 +73,9 @@ final class KeysInBackground implements AutoCloseable {
         List<SplitDone> checked = new ArrayList<>();
         for (List<SplitDone> splits : files) {
             checked.addAll(
-                    splits.size() == 1 ? splits : new RejectRepeatedKeys(hdfs, manifest, contract, READERS, splits).run());
+                    splits.size() == 1
+                            ? splits
+                            : new RejectRepeatedKeys(hdfs, manifest, contract, READERS, splits).run());
         }
         return checked;
     }

@@ -183,7 +183,10 @@ class StoredAtLandingTest {
             writes.await();
         }
         return new Outcome(
-                Manifest.read(hdfs.readExisting(unit.manifest())), results, parts(folder.resolve(store)), storedAtLanding);
+                Manifest.read(hdfs.readExisting(unit.manifest())),
+                results,
+                parts(folder.resolve(store)),
+                storedAtLanding);
     }
 
     /** Their hashes by path, temporary ones included. */

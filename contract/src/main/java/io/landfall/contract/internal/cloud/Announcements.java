@@ -74,7 +74,8 @@ public final class Announcements {
                 BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
                 if (found.isRegularFile()) {
                     String place = file.equals(staged) ? path : path + "/" + staged.relativize(file);
-                    versions.add(version(place, found.size(), found.lastModifiedTime().toInstant()));
+                    versions.add(version(
+                            place, found.size(), found.lastModifiedTime().toInstant()));
                 }
             }
             FutureTask<Boolean> writing = new FutureTask<>(() -> hdfs.writeNew(

@@ -26,14 +26,15 @@ class ScatteredRowsTest {
     private static final int ROWS = 150_000;
 
     private static String line(long row) {
-        return 3 * row + "," + (row % 5 == 0 ? "" : "2026-03-1" + row % 7) + "," + (row % 11 == 0 ? "" : "c" + row) + ","
-                + (row % 3 == 0 ? "" : row + ".25");
+        return 3 * row + "," + (row % 5 == 0 ? "" : "2026-03-1" + row % 7) + "," + (row % 11 == 0 ? "" : "c" + row)
+                + "," + (row % 3 == 0 ? "" : row + ".25");
     }
 
     @Test
     void readsAFewRowsOfALargePartOnceForEachChange(@TempDir Path root) throws IOException {
         StoredDataset data = new StoredDataset(root);
-        Version file = data.add(CONTRACT, List.of(LongStream.rangeClosed(1, ROWS).mapToObj(ScatteredRowsTest::line)))
+        Version file = data.add(
+                        CONTRACT, List.of(LongStream.rangeClosed(1, ROWS).mapToObj(ScatteredRowsTest::line)))
                 .get(0);
         StoredBlocks blocks = new StoredBlocks(data.tables.hdfs(), new RowShape(new Rules(CONTRACT)), 32 << 20);
         long[] scattered = LongStream.rangeClosed(1, ROWS)
@@ -42,7 +43,9 @@ class ScatteredRowsTest {
 
         assertThat(read(blocks, file, 1, ROWS)).containsExactly(line(1), line(ROWS));
         assertThat(read(blocks, file, scattered))
-                .isEqualTo(LongStream.of(scattered).mapToObj(ScatteredRowsTest::line).toList());
+                .isEqualTo(LongStream.of(scattered)
+                        .mapToObj(ScatteredRowsTest::line)
+                        .toList());
         data.deleteParts();
         assertThat(read(blocks, file, 198, 4_097)).containsExactly(line(198), line(4_097));
         blocks.retry();

@@ -184,7 +184,8 @@ public final class LandUnit {
             if (again.isPresent()) {
                 unit = examinedOnce(claim, contract, again.get(), OpenProofs.NONE);
             }
-            // Several batches of arrivals may land the same unit of many. Of one file, the second landing finds no content.
+            // Several batches of arrivals may land the same unit of many. Of one file, the second landing finds no
+            // content.
             boolean mayBeLanded = claim.unit().isOfMany()
                     || copied.files().get(0).failure().map(Failure::reason).equals(Optional.of(AllInputs.GONE));
             Manifest manifest;

@@ -66,7 +66,8 @@ final class FreshSystem implements AutoCloseable {
         Program.run(
                 Stream.concat(Stream.of(home.root().resolve("landfall").toString()), Stream.of(words))
                         .toList(),
-                environment, TIMEOUT);
+                environment,
+                TIMEOUT);
         return (System.nanoTime() - begin) / 1e9;
     }
 

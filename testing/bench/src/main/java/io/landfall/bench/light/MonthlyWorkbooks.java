@@ -55,7 +55,8 @@ final class MonthlyWorkbooks {
                 return (System.nanoTime() - begin) / 1e9;
             }
             if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
-                throw new IOException("%s shows the total '%s' after %s, not %d".formatted(overview, shown, name, total));
+                throw new IOException(
+                        "%s shows the total '%s' after %s, not %d".formatted(overview, shown, name, total));
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }

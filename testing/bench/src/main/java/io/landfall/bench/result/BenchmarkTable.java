@@ -91,10 +91,7 @@ public final class BenchmarkTable {
             double wallRatio = wall.times(other.wall());
             RatioLimit.find(limits, other.caseName(), other.contestant())
                     .ifPresent(limit -> verdicts.add("%s × %s, %s"
-                            .formatted(
-                                    ratio(wallRatio),
-                                    title(other).split("[ ,]", 2)[0],
-                                    verdict(limit, wallRatio))));
+                            .formatted(ratio(wallRatio), title(other).split("[ ,]", 2)[0], verdict(limit, wallRatio))));
         }
         return List.of(
                 "Landfall, " + part,

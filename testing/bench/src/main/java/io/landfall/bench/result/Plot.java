@@ -38,8 +38,7 @@ final class Plot {
     }
 
     private static void panel(StringBuilder body, String title, List<ContestantSummary> panel, int top) {
-        double most =
-                panel.stream().mapToDouble(one -> one.wall().most()).max().orElse(1);
+        double most = panel.stream().mapToDouble(one -> one.wall().most()).max().orElse(1);
         double scale = (WIDTH - LABELS - VALUES - MARGIN) / Math.max(most, 1e-9);
         body.append("<text x=\"%d\" y=\"%d\" font-weight=\"600\" font-size=\"15\">%s</text>\n"
                 .formatted(MARGIN, top + 18, title));
@@ -73,9 +72,7 @@ final class Plot {
                 "<text x=\"%.1f\" y=\"%d\">%s s</text>%n",
                 to + 8,
                 middle + 4,
-                format(
-                        one.wall().median() < 10 ? "%.2f" : "%.1f",
-                        one.wall().median())));
+                format(one.wall().median() < 10 ? "%.2f" : "%.1f", one.wall().median())));
     }
 
     private static String format(String pattern, Object... values) {

@@ -23,7 +23,8 @@ final class CountingRows {
         Path runs = parts.resolve("runs.csv");
         try (Writer out = Files.newBufferedWriter(runs)) {
             for (Version version : state.counting()) {
-                for (RowSet.Run run : RowSet.ALL.minus(state.ended(version.id())).runs()) {
+                for (RowSet.Run run :
+                        RowSet.ALL.minus(state.ended(version.id())).runs()) {
                     out.write(version.stored().file().fileId() + "," + run.first() + "," + run.last() + "\n");
                 }
             }

@@ -32,7 +32,9 @@ class PolarsTest {
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"MESSY", "MERGE"})
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"MESSY", "MERGE"})
     void rejectsTheRowsThatTheGeneratorMadeBad(BenchCase benchCase) throws Exception {
         if (Polars.missing(ContestantKind.CALAMINE).isPresent()) {
             String reason =
