@@ -1,4 +1,4 @@
-# Monthly figures for each station, after WMO's CLIMAT. docs/reference/reports/forms.md explains every key.
+# Monthly figures for each station, after WMO's CLIMAT. docs/reference/reports/own-forms.md explains every key.
 title:
   en: "Climate summary: {{report.title}}"
   ru: "Климатическая сводка: {{report.title}}"

@@ -1,4 +1,4 @@
-# Several recordings beside one another: all of a dataset, or those of a period. docs/reference/reports/forms.md explains every key.
+# Several recordings beside one another: all of a dataset, or those of a period. docs/reference/reports/own-forms.md explains every key.
 title:
   en: "Recordings: {{report.title}}, {{report.from_day}} to {{report.to_day}}"
   ru: "Записи: {{report.title}}, {{report.from_day}} – {{report.to_day}}"

@@ -1,4 +1,4 @@
-# A recording of a measuring system, such as a test drive or a flight. docs/reference/reports/forms.md explains every key.
+# A recording of a measuring system, such as a test drive or a flight. docs/reference/reports/own-forms.md explains every key.
 title:
   en: "Recording: {{report.title}}, {{recording.started}}"
   ru: "Запись: {{report.title}}, {{recording.started}}"

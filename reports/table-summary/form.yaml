@@ -1,4 +1,4 @@
-# Totals of any table with numbers, by category and by day. docs/reference/reports/forms.md explains every key.
+# Totals of any table with numbers, by category and by day. docs/reference/reports/own-forms.md explains every key.
 title:
   en: "{{report.title}}: summary"
   ru: "{{report.title}}: сводка"

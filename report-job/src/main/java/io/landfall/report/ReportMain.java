@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         subcommands = {CheckForms.class, PreviewForm.class, DiffReports.class},
         description = {
             "Makes one report and prints where its documents are. Settings come from LANDFALL_ variables.",
-            "Forms are folders in LANDFALL_REPORTS; docs/reference/reports/forms.md says how to make one."
+            "Forms are folders in LANDFALL_REPORTS; docs/reference/reports/own-forms.md says how to make one."
         })
 public final class ReportMain implements Callable<Integer> {
     private static final int REFUSED = 1;

@@ -16,7 +16,7 @@ import java.util.Map;
  * @param panels column by whose values the chart is divided, one above the other over the same times
  * @param xTitle title of the horizontal axis; texts may contain placeholders
  * @param yTitle title of the vertical axis
- * @param bands query of stretches of time to be shaded; docs/reference/reports/forms.md lists its columns
+ * @param bands query of stretches of time to be shaded; docs/reference/reports/own-forms.md lists its columns
  * @param limits query of lines to be drawn across
  * @param extremes whether the highest and the lowest value are marked
  * @param elapsed whether time counts from the first row

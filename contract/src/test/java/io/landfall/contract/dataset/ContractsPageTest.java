@@ -44,9 +44,9 @@ class ContractsPageTest {
     @Test
     void thePagesNameEveryPropertyAndEachOfItsChoices() throws IOException {
         String page = Files.readString(PAGE)
-                + Files.readString(PAGE.resolveSibling("reading.md"))
-                + Files.readString(PAGE.resolveSibling("rows-from-apis.md"))
-                + Files.readString(PAGE.resolveSibling("rows-from-topics.md"));
+                + Files.readString(PAGE.resolveSibling("../files/reading.md"))
+                + Files.readString(PAGE.resolveSibling("../files/rows-from-apis.md"))
+                + Files.readString(PAGE.resolveSibling("../files/rows-from-topics.md"));
         List<String> properties = new ArrayList<>();
         for (String list : List.of("ContractProperty", "ColumnProperty", "ServerProperty")) {
             for (JsonNode each : schema().at("/$defs/" + list + "/allOf")) {

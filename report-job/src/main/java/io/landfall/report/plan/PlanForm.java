@@ -51,7 +51,7 @@ public final class PlanForm {
 
     private String yaml() {
         List<String> lines = new ArrayList<>(List.of(
-                "# docs/reference/reports/forms.md explains every key.",
+                "# docs/reference/reports/own-forms.md explains every key.",
                 "title: " + quoted(plain(plan.title())),
                 "fileName: " + quoted(plain(plan.title()) + " {{report.from_day}} – {{report.to_day}}"),
                 "outbox: fileName",

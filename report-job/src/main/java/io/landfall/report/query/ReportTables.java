@@ -53,7 +53,7 @@ import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
-/** The tables that a form's queries may read; docs/reference/reports/forms.md describes them. */
+/** The tables that a form's queries may read; docs/reference/reports/own-forms.md describes them. */
 final class ReportTables {
     /** The table of what a report does not count. */
     static final String OMITTED = "omitted_rows";

@@ -34,7 +34,7 @@ import org.apache.spark.sql.expressions.WindowSpec;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
-/** The tables about the runs of a recording; docs/reference/reports/recording-reports.md describes them. They only read what the SQL step has judged. */
+/** The tables about the runs of a recording; docs/reference/reports/own-forms.md describes them. They only read what the SQL step has judged. */
 final class RunTables {
     static final List<String> NAMES = List.of(
             "run_summary",

@@ -15,7 +15,7 @@ import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
-/** The tables with a report's totals and sources, each calculated when a form first reads it. docs/reference/reports/table-totals.md lists their columns. */
+/** The tables with a report's totals and sources, each calculated when a form first reads it. docs/reference/reports/own-forms.md lists their columns. */
 final class TotalTables {
     static final List<String> NAMES = List.of(
             "sums",
