@@ -186,10 +186,11 @@ final class Agreement {
         if (term.area().isPresent()) {
             return term.area().get().values().allMatch(condition);
         }
+        // Without brackets, POI takes a function without arguments for a constant.
         return !term.isArray()
                 && condition.test(
                         term.text().isBlank()
                                 ? BlankEval.instance
-                                : evaluator.evaluate(term.text(), new CellReference(cell)));
+                                : evaluator.evaluate("(" + term.text() + ")", new CellReference(cell)));
     }
 }

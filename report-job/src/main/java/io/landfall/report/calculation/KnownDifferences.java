@@ -56,7 +56,7 @@ final class KnownDifferences {
                                         && text.getStringValue().matches("-[0.]+%?")));
             case "EDATE", "WORKDAY" -> numbers(first, day -> day == Math.rint(day));
             case "WEEKNUM" -> arguments.size() == 1 || numbers(last, system -> system <= 2);
-            case "CEILING", "FLOOR", "CEILING.MATH", "FLOOR.MATH" ->
+            case "CEILING", "FLOOR", "CEILING.MATH", "FLOOR.MATH", "CEILING.PRECISE", "FLOOR.PRECISE" ->
                 numbers(
                         first,
                         x -> arguments.size() == 1
@@ -64,6 +64,15 @@ final class KnownDifferences {
                                 : numbers(arguments.get(1), step -> !isAlmostMultiple(x, step)));
             case "MINIFS", "MAXIFS" -> hasOnlyNumbers(first) || numbers(call, x -> x != 0); // empty cells count as 0
             case "NUMBERVALUE" -> readsNumber(call);
+            case "DATEVALUE" -> texts(first, text -> text.matches("20\\d\\d-\\d\\d-\\d\\d")) && isFinite(call);
+            case "TIMEVALUE" -> texts(first, text -> text.matches("([01]?\\d|2[0-3])(:[0-5]\\d){1,2}")) && isFinite(call);
+            case "FIXED" -> !isRussian && hasOnlyNumbers(first) && texts(call, text -> !text.matches("-[0.]+"));
+            case "GCD", "LCM", "FACTDOUBLE" -> arguments.stream().allMatch(this::isCount) && isCount(call);
+            case "DEC2BIN", "DEC2HEX" -> arguments.size() == 1 && isCount(first) && texts(call, text -> true);
+            case "ASINH" -> numbers(first, x -> x > NOISE) && isFinite(call);
+            case "ACOSH", "ATANH", "SQRTPI", "STANDARDIZE", "DELTA", "MIRR", "MDETERM" ->
+                arguments.stream().allMatch(this::hasOnlyNumbers) && isFinite(call);
+            case "DSUM", "DAVERAGE", "DCOUNT", "DMAX", "DMIN" -> hasPlainCriteria(last) && isFinite(call);
             case "BIN2DEC" -> texts(first, text -> text.matches("[01]{1,9}"));
             case "NORM.DIST", "NORM.INV", "NORM.S.INV", "POISSON", "POISSON.DIST" -> isFinite(call);
             case "TDIST", "T.DIST.2T", "T.DIST.RT" -> isFinite(call) && numbers(call, x -> x > MIN_TAIL);
@@ -139,6 +148,21 @@ final class KnownDifferences {
         return step != 0
                 && shown.doubleValue() != number
                 && shown.remainder(BigDecimal.valueOf(step)).signum() == 0;
+    }
+
+    /** Whether headers stand above one row of comparisons with integers, or of words without digits and wildcards. */
+    private static boolean hasPlainCriteria(Term criteria) {
+        return criteria.area()
+                .filter(area -> area.shape().get(0) == 2)
+                .filter(area -> area.values()
+                        .skip(area.shape().get(1))
+                        .allMatch(value -> value instanceof StringEval text
+                                && text.getStringValue().matches("[<>]=?\\d{1,9}|\\p{L}[\\p{L} ]*")))
+                .isPresent();
+    }
+
+    private boolean isCount(Term term) {
+        return hasOnlyNumbers(term) && numbers(term, x -> x >= 0 && x == (int) x);
     }
 
     private boolean isFinite(Term call) {

@@ -93,6 +93,16 @@ class FormulaValuesTest {
     }
 
     @Test
+    void fixedNeedsNoLibreOfficeInEnglish() throws IOException {
+        List<Case> cases = List.of(
+                new Case(false, "FIXED(C2*100,1)", "4,050.0"),
+                new Case(false, "FIXED(2.675)", "2.68"),
+                new Case(false, "FIXED(-1250,-2,TRUE)", "-1300"));
+
+        assertValues(report(cases, Optional.empty(), "en").fill("", List::of), cases);
+    }
+
+    @Test
     void withoutLibreOfficeTheOthersAreRefusedWithTheirCells() throws IOException {
         List<Case> cases = cases();
         assertThatThrownBy(() -> report(cases, Optional.empty()).fill("", List::of))
@@ -174,6 +184,10 @@ class FormulaValuesTest {
     }
 
     private ExcelReport report(List<Case> cases, Optional<LibreOffice> office) throws IOException {
+        return report(cases, office, "ru");
+    }
+
+    private ExcelReport report(List<Case> cases, Optional<LibreOffice> office, String language) throws IOException {
         Path path = folder.resolve("template.xlsx");
         try (XSSFWorkbook template = new XSSFWorkbook();
                 OutputStream target = Files.newOutputStream(path)) {
@@ -190,7 +204,7 @@ class FormulaValuesTest {
             }
             template.write(target);
         }
-        return new ExcelReport(path, new Stock(), new Formats("ru", Map.of()), "ru", office);
+        return new ExcelReport(path, new Stock(), new Formats(language, Map.of()), language, office);
     }
 
     private static XSSFSheet table(XSSFWorkbook template) {
@@ -212,6 +226,11 @@ class FormulaValuesTest {
             defined.setNameName(name);
             defined.setRefersToFormula(cells);
         });
+        XSSFSheet criteria = template.createSheet("Criteria");
+        criteria.createRow(0).createCell(0).setCellValue("item");
+        criteria.getRow(0).createCell(1).setCellValue("pieces");
+        criteria.createRow(1).createCell(0).setCellValue("гайка");
+        criteria.getRow(1).createCell(1).setCellValue(">5");
         return sheet;
     }
 
