@@ -66,6 +66,9 @@ public final class Bench implements Closeable {
             }
             long begin = System.nanoTime();
             CaseData data = new Generator(folder.resolve("data")).data(benchCase, order.scale(), order.seed());
+            if (contestants.contains(ContestantKind.LANDFALL)) {
+                Generator.addOther(benchCase, order.scale(), data);
+            }
             terminal.say(terminal.strong("%s: %,d files, %,d bytes, %,d rows, %,d of them bad; data ready after %.1f s"
                     .formatted(
                             benchCase.word(),
@@ -179,7 +182,7 @@ public final class Bench implements Closeable {
         }
         long begin = System.nanoTime();
         ContestantOptions options = new ContestantOptions(
-                home, folder.resolve("runs").resolve(kind.word()), folder.resolve("datasets"), THREADS);
+                home, folder.resolve("runs").resolve(kind.word()), folder.resolve("datasets"), THREADS, order.json().isPresent());
         ContestantProcess started = ContestantProcess.start(kind, options);
         workers.put(kind, started);
         terminal.say(terminal.dim("  %s is ready after %.1f s".formatted(kind.word(), seconds(begin))));
@@ -191,8 +194,8 @@ public final class Bench implements Closeable {
                 .formatted(
                         result.contestant(),
                         result.warmUp() ? "warm-up" : "run " + result.run(),
-                        result.wallSeconds(),
-                        result.cpuSeconds(),
+                        result.comparedSeconds(),
+                        result.comparedCpuSeconds(),
                         result.peakBytes() / 1_000_000);
         terminal.say(result.warmUp() ? terminal.dim(text) : text);
     }

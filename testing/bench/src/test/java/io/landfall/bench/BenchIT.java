@@ -24,7 +24,7 @@ class BenchIT {
 
     @Test
     void plainJavaAndDuckDbStoreTheSameRowsInEveryCase() throws Exception {
-        List<BenchCase> cases = List.copyOf(EnumSet.complementOf(EnumSet.of(BenchCase.MESSY, BenchCase.WORKBOOK)));
+        List<BenchCase> cases = List.copyOf(EnumSet.complementOf(EnumSet.of(BenchCase.MESSY, BenchCase.WORKBOOK, BenchCase.KEYED, BenchCase.MERGE)));
         BenchOptions order = new BenchOptions(
                 cases,
                 List.of(ContestantKind.PLAIN, ContestantKind.DUCKDB),

@@ -7,7 +7,6 @@ import static io.landfall.samples.SampleColumn.time;
 
 import io.landfall.samples.RowWriter;
 import io.landfall.samples.SampleColumn;
-import io.landfall.samples.SampleError;
 import io.landfall.samples.SampleTable;
 import io.landfall.samples.TextDialect;
 import java.nio.charset.Charset;
@@ -57,7 +56,13 @@ public final class SampleTables {
 
     /** The table of a dataset, at its beginning. */
     public static SampleTable of(String dataset) {
+        return after(dataset, 0);
+    }
+
+    /** The same with the ids and times that follow so many rows. */
+    public static SampleTable after(String dataset, long rows) {
         SampleTables tables = new SampleTables();
+        tables.count = rows;
         return switch (dataset) {
             case "sensors" -> tables.sensors();
             case "recording" -> tables.recording();
@@ -75,23 +80,7 @@ public final class SampleTables {
     }
 
     private static SampleTable plain(SampleColumn... columns) {
-        return withErrors(TextDialect.PLAIN, List.of(columns));
-    }
-
-    private static SampleTable withErrors(TextDialect dialect, List<SampleColumn> columns) {
-        return SampleTable.withErrors(
-                ONE_BAD_IN,
-                dialect,
-                columns.stream().map(SampleTables::withPlainErrors).toList());
-    }
-
-    /** Only errors that every contract rejects. A drafted one reads "n/a" as missing, and may ask whether a word among integers is a code. */
-    private static SampleColumn withPlainErrors(SampleColumn column) {
-        List<SampleError> errors = column.errors().stream()
-                .filter(error -> !(error.rule().equals("type") && column.type().endsWith("integer")))
-                .map(error -> error.text().equals("n/a") ? new SampleError(column.name(), "type", "1.2.3") : error)
-                .toList();
-        return new SampleColumn(column.name(), column.header(), column.type(), column.rules(), column.values(), errors);
+        return SampleTable.withErrors(ONE_BAD_IN, TextDialect.PLAIN, List.of(columns));
     }
 
     /** Writes a number that is missing at times, from the least to below the bound. */
@@ -190,7 +179,7 @@ public final class SampleTables {
                     .under(CHANNEL_KINDS[(n - 1) % CHANNEL_KINDS.length].formatted(n)));
         }
         TextDialect dialect = TextDialect.of(Charset.forName("windows-1251"), ';', "\n", ',', List.of());
-        return withErrors(dialect, columns);
+        return SampleTable.withErrors(ONE_BAD_IN, dialect, columns);
     }
 
     /** A level that wanders. Half of the steps change nothing, as in recordings of slow things by a fast clock. */

@@ -19,13 +19,13 @@ import java.nio.file.Path;
 public final class ContestantMain {
     private ContestantMain() {}
 
-    /** Arguments: name, tree, own folder, contracts, threads. */
+    /** Arguments: name, tree, own folder, contracts, threads, whether JSON is written. */
     public static void main(String[] arguments) throws Exception {
         PrintStream answers = System.out;
         System.setOut(System.err); // what libraries print must not be read as an answer
         ContestantKind kind = ContestantKind.named(arguments[0]).orElseThrow();
         ContestantOptions options = new ContestantOptions(
-                Path.of(arguments[1]), Path.of(arguments[2]), Path.of(arguments[3]), Integer.parseInt(arguments[4]));
+                Path.of(arguments[1]), Path.of(arguments[2]), Path.of(arguments[3]), Integer.parseInt(arguments[4]), Boolean.parseBoolean(arguments[5]));
         int exitCode = 0;
         Contestant contestant;
         try {

@@ -9,5 +9,11 @@ import java.nio.file.Path;
  * @param folder a folder of its own, for everything that it writes besides results
  * @param datasets folder with the contracts of all cases
  * @param threads how many threads or slots it uses
+ * @param forJson whether it also takes the figures that only the JSON has
  */
-public record ContestantOptions(Path home, Path folder, Path datasets, int threads) {}
+public record ContestantOptions(Path home, Path folder, Path datasets, int threads, boolean forJson) {
+    /** For the tables alone. */
+    public ContestantOptions(Path home, Path folder, Path datasets, int threads) {
+        this(home, folder, datasets, threads, false);
+    }
+}

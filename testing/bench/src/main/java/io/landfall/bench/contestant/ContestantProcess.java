@@ -57,7 +57,8 @@ public final class ContestantProcess implements AutoCloseable {
                 options.home().toString(),
                 options.folder().toString(),
                 options.datasets().toString(),
-                Integer.toString(options.threads())));
+                Integer.toString(options.threads()),
+                Boolean.toString(options.forJson())));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();

@@ -78,9 +78,14 @@ public enum BenchCase {
 
     /** The contract's document. */
     public String contract() {
-        if (hasKey()) {
-            return KeyedSensors.contract();
+        if (this == WORKBOOK) {
+            return OrdersWorkbook.CONTRACT;
         }
-        return this == WORKBOOK ? OrdersWorkbook.CONTRACT : SampleTables.contract(dataset);
+        return MissingNumbers.declaredIn(hasKey() ? KeyedSensors.contract() : SampleTables.contract(dataset));
+    }
+
+    /** The name of its generated table. */
+    String table() {
+        return hasKey() ? KeyedSensors.TABLE : dataset;
     }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  */
 public record CaseData(Path folder, Contents contents) {
     static final String EARLIER = "earlier";
+    static final String OTHER = "other";
     private static final String CONTENTS = "contents.json";
     private static final String WITHOUT_RULES = "-without-rules";
 
@@ -86,6 +87,11 @@ public record CaseData(Path folder, Contents contents) {
     public Optional<CaseData> earlier() throws IOException {
         Path earlier = folder.resolve(EARLIER);
         return isWhole(earlier) ? Optional.of(read(earlier)) : Optional.empty();
+    }
+
+    /** As many files with other ids, times and values. Landfall has them in its dataset when the measured ones arrive. */
+    public CaseData other() throws IOException {
+        return read(folder.resolve(OTHER));
     }
 
     /** The good rows, with the earlier ones that they don't update. */

@@ -71,7 +71,8 @@ final class KeyedSensors {
 
     private void write(SampleRow row, Writer out) {
         String line = row.raw();
-        if (row.reject().isEmpty() && ++valid % ONE_UPDATE_IN == 0) {
+        boolean isValid = row.reject().stream().allMatch(error -> error.value().equals(MissingNumbers.WORD));
+        if (isValid && ++valid % ONE_UPDATE_IN == 0) {
             line = (FIRST_ID + EARLIER_PER_ROW * (valid - 1)) + line.substring(line.indexOf(','));
         }
         try {

@@ -89,20 +89,22 @@ final class OrdersWorkbook {
 
     private final Worksheet sheet;
     private final Random random;
+    private final int before;
 
-    private OrdersWorkbook(Worksheet sheet, long seed) {
+    private OrdersWorkbook(Worksheet sheet, long seed, int before) {
+        this.before = before;
         this.sheet = sheet;
         this.random = new Random(seed);
     }
 
-    /** Writes the file. The same scale and seed give the same bytes. */
-    static SampleTable.Content write(Path file, double scale, long seed) throws IOException {
+    /** Writes the file, with the ids and times that follow so many rows. The same scale and seed give the same bytes. */
+    static SampleTable.Content write(Path file, double scale, long seed, int before) throws IOException {
         int rows = (int) Math.max(MIN_ROWS, Math.round(ROWS * scale));
         Path temporary = file.resolveSibling("workbook.tmp");
         Map<String, Long> rejects;
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(temporary));
                 Workbook workbook = new Workbook(out, "Landfall", "1.0")) {
-            rejects = new OrdersWorkbook(workbook.newWorksheet("Заказы"), seed).writeRows(rows);
+            rejects = new OrdersWorkbook(workbook.newWorksheet("Заказы"), seed, before).writeRows(rows);
         }
         copyWithFixedTimes(temporary, file);
         Files.delete(temporary);
@@ -129,7 +131,7 @@ final class OrdersWorkbook {
 
     private void writeRow(int row, String reject) {
         if (!reject.equals("order_id:required")) {
-            sheet.value(row, 0, 1_000_000 + row);
+            sheet.value(row, 0, 1_000_000 + before + row);
         }
         String invoice = row + "-" + Integer.toString(random.nextInt(1_000_000), Character.MAX_RADIX);
         sheet.value(row, 1, (reject.equals("invoice:pattern") ? "#" : "INV-") + invoice);
@@ -144,7 +146,7 @@ final class OrdersWorkbook {
         if (!reject.equals("due_on:required")) {
             sheet.value(row, 7, FIRST_DAY + random.nextInt(730));
         }
-        sheet.value(row, 8, FIRST_DAY + (row * 30 + random.nextInt(30)) / SECONDS_PER_DAY);
+        sheet.value(row, 8, FIRST_DAY + ((before + row) * 30 + random.nextInt(30)) / SECONDS_PER_DAY);
         sheet.value(row, 9, random.nextInt(4) > 0);
         sheet.style(row, 5).format("#,##0.00").set();
         sheet.style(row, 7).format("dd.mm.yyyy").set();

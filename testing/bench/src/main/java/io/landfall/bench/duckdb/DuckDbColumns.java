@@ -1,6 +1,7 @@
 package io.landfall.bench.duckdb;
 
 import io.landfall.bench.contestant.RuleSql;
+import io.landfall.bench.data.MissingNumbers;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
@@ -27,7 +28,7 @@ final class DuckDbColumns {
                 .orElse("");
         return "read_csv(" + text(source) + ", auto_detect=false, header=true, filename=true, delim="
                 + text(String.valueOf(contract.csv().delimiter())) + ", quote='\"', escape='\"', columns={" + columns
-                + "}" + latin + ", store_rejects=true, rejects_limit=0, decimal_separator="
+                + "}" + latin + ", nullstr=['', " + text(MissingNumbers.WORD) + "], store_rejects=true, rejects_limit=0, decimal_separator="
                 + text(String.valueOf(contract.csv().decimalSeparator())) + times + ")";
     }
 

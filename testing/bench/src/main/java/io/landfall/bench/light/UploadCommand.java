@@ -1,6 +1,7 @@
 package io.landfall.bench.light;
 
 import io.landfall.bench.measure.Measurement;
+import io.landfall.bench.result.PageSection;
 import io.landfall.bench.result.Spread;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.settings.Setting;
@@ -51,6 +52,9 @@ public final class UploadCommand implements Callable<Integer> {
             defaultValue = "5",
             description = "Turns, after five that are thrown away (default: ${DEFAULT-VALUE}).")
     private int runs;
+
+    @Option(names = "--write", description = "Write the results into docs/performance.md.")
+    private boolean write;
 
     /** Measures the tree below this home. */
     public UploadCommand(Home home, Terminal terminal) {
@@ -119,13 +123,16 @@ public final class UploadCommand implements Callable<Integer> {
         return new MonthlyWorkbooks(system.page("/"));
     }
 
-    private void print(List<Spread> times) {
-        terminal.say("Landfall " + times.get(0).seconds());
+    private void print(List<Spread> times) throws IOException {
+        List<String> lines = new ArrayList<>(List.of("Landfall " + times.get(0).seconds()));
         if (times.size() > 1) {
             double ratio = times.get(0).times(times.get(1));
-            terminal.say("beside   " + times.get(1).seconds());
-            terminal.say(String.format(
-                    Locale.ROOT, "ratio    %6.2f, ≤ %.2f %s", ratio, LIMIT, ratio <= LIMIT ? "held" : "missed"));
+            lines.add("beside   " + times.get(1).seconds());
+            lines.add(String.format(Locale.ROOT, "ratio    %6.2f, ≤ %.2f %s", ratio, LIMIT, ratio <= LIMIT ? "held" : "missed"));
+        }
+        lines.forEach(terminal::say);
+        if (write) {
+            PageSection.UPLOAD.write(home.root().resolve("docs/performance.md"), List.of("```", String.join("\n", lines), "```"));
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Resources that processes use between {@link #begin} and {@link #end}: seconds of processors, and the most memory that they
@@ -65,8 +66,23 @@ public final class ProcessMeter {
                             .orElse(0L)
                     / 1e3;
         }
-        String[] fields = stat.get().substring(stat.get().lastIndexOf(')') + 2).split(" ", -1);
+        return cpuSeconds(stat.get());
+    }
+
+    private static double cpuSeconds(String stat) {
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME])) / TICKS_A_SECOND;
+    }
+
+    /** CPU seconds so far of the living threads whose names begin in one of these ways. Linux keeps 15 characters of a name. */
+    public static double threadSeconds(long pid, List<String> names) throws IOException {
+        Path tasks = Path.of("/proc", Long.toString(pid), "task");
+        try (Stream<Path> threads = Files.isDirectory(tasks) ? Files.list(tasks) : Stream.empty()) {
+            return threads.flatMap(thread -> read(pid, "task/" + thread.getFileName() + "/stat").stream())
+                    .filter(stat -> names.stream().anyMatch(name -> stat.contains(" (" + name)))
+                    .mapToDouble(ProcessMeter::cpuSeconds)
+                    .sum();
+        }
     }
 
     private static long peak(long pid) {

@@ -1,6 +1,9 @@
 package io.landfall.bench.plain;
 
+import io.landfall.bench.data.MissingNumbers;
 import io.landfall.bench.plain.Parsers.FieldParser;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
@@ -10,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A column whose values are stored as integers: INT64, DECIMAL, DATE, TIMESTAMP, BOOLEAN, and the bits of DOUBLE. */
 final class LongColumn extends PlainColumn {
+    private static final byte[] MISSING = MissingNumbers.WORD.getBytes(StandardCharsets.US_ASCII);
+
     private final PrimitiveTypeName primitive;
     private final @Nullable LogicalTypeAnnotation logical;
     private final FieldParser parser;
@@ -47,8 +52,9 @@ final class LongColumn extends PlainColumn {
         for (int row = 0; row < batch.rows; row++) {
             int start = batch.start(row, column);
             int end = batch.end(row, column);
-            missing[row] = start == end;
-            if (start == end) {
+            missing[row] = start == end
+                    || (end - start == MISSING.length && Arrays.equals(data, start, end, MISSING, 0, MISSING.length));
+            if (missing[row]) {
                 if (required) {
                     batch.reject(row, column, REQUIRED);
                 }

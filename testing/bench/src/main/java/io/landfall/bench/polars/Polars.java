@@ -8,6 +8,7 @@ import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.Outcome;
 import io.landfall.bench.contestant.RuleSql;
 import io.landfall.bench.data.CaseData;
+import io.landfall.bench.data.MissingNumbers;
 import io.landfall.bench.measure.ProcessMeter;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
@@ -114,6 +115,8 @@ public final class Polars implements Contestant {
                 formats.put(column.name(), RuleSql.strptime(day.format(), ""));
             }
         }
+        ObjectNode missing = request.putObject("missing");
+        contract.columns().stream().filter(MissingNumbers::occurIn).forEach(column -> missing.put(column.name(), MissingNumbers.WORD));
         ArrayNode unique = request.putArray("unique");
         contract.fileRules().keys().forEach(key -> unique.add(key.get(0))); // the keys of all cases have one column
         ArrayNode files = request.putArray("files");

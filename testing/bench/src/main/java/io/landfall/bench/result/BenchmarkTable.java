@@ -59,6 +59,11 @@ public final class BenchmarkTable {
                 Optional<Spread> cpu = Optional.ofNullable(summary.further().get("dropToSealedCpuSeconds"));
                 rows.add(partRow("with settling", settling, cpu, List.of(), all));
             }
+            Spread serial = summary.further().get("serialCpuSeconds");
+            if (serial != null) {
+                String share = String.format(Locale.ROOT, "%s (%.0f %%)", seconds(serial.median()), 100 * serial.times(summary.cpu()));
+                rows.add(List.of("Landfall, serial work", "", "", share, "", "", "", ""));
+            }
             Spread draft = summary.further().get("draftSeconds");
             if (draft != null) {
                 rows.add(partRow("draft", draft, Optional.empty(), RatioLimit.DRAFT, all));

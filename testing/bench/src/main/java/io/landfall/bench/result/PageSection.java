@@ -10,7 +10,9 @@ public enum PageSection {
     /** Written by {@code ./landfall bench --write}. */
     RESULTS("bench", "./landfall bench --write"),
     /** Written by {@code ./landfall bench scale --write}. */
-    SCALE("scale", "./landfall bench scale --write");
+    SCALE("scale", "./landfall bench scale --write"),
+    /** Written by {@code ./landfall bench upload --write}. */
+    UPLOAD("upload", "./landfall bench upload --write");
 
     private final String begin;
     private final String end;

@@ -13,6 +13,7 @@ package io.landfall.bench.scale;
  * @param peakBytes the TaskManager's most resident memory, from the drop to the last seal
  * @param calls of the NameNode by clients from the drop to the last seal, less those of an idle system in that time
  * @param checkpointBytes of the newest checkpoint then
+ * @param completeSeconds from the rename of complete files to their seal, under a drafted contract; 0 if it was not measured
  */
 public record ScaleResult(
         int slots,
@@ -24,7 +25,13 @@ public record ScaleResult(
         double cpuSeconds,
         long peakBytes,
         long calls,
-        long checkpointBytes) {
+        long checkpointBytes,
+        double completeSeconds) {
+
+    ScaleResult withComplete(double seconds) {
+        return new ScaleResult(
+                slots, files, bytes, rows, sealSeconds, wholeSeconds, cpuSeconds, peakBytes, calls, checkpointBytes, seconds);
+    }
 
     /** Nanoseconds of one slot for a row, landed to sealed. */
     public double nanosARow() {

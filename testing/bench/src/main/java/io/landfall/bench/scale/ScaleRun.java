@@ -4,6 +4,7 @@ import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.data.BenchCase;
 import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.Generator;
+import io.landfall.bench.data.MissingNumbers;
 import io.landfall.bench.result.Spread;
 import io.landfall.bench.system.LandfallContestant;
 import io.landfall.contract.event.EventData.FileSealed;
@@ -89,7 +90,7 @@ final class ScaleRun implements Closeable {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve(BenchCase.BIG.dataset() + ".odcs.yaml"), BenchCase.BIG.contract());
         Files.writeString(
-                datasets.resolve("sensors-without-rules.odcs.yaml"), SampleTables.contract("sensors-without-rules"));
+                datasets.resolve("sensors-without-rules.odcs.yaml"), MissingNumbers.declaredIn(SampleTables.contract("sensors-without-rules")));
         terminal.say(terminal.strong("%d slots".formatted(slots)));
         LandfallContestant started = new LandfallContestant(new ContestantOptions(home, ours, datasets, slots));
         system = started;
@@ -115,7 +116,9 @@ final class ScaleRun implements Closeable {
         List<ScaleResult> results = new ArrayList<>();
         int times = load.files() * load.fileBytes() > LONG ? 1 : runs;
         for (int n = 0; n < times; n++) {
-            results.add(measureOnce(slots, data(load)));
+            double complete = system().completeToSealed(data(load)).seconds();
+            check(data(load), system().sealed());
+            results.add(measureOnce(slots, data(load)).withComplete(complete));
         }
         ScaleResult median = median(results);
         terminal.say("  " + ScaleTable.line(median));
@@ -153,7 +156,8 @@ final class ScaleRun implements Closeable {
                 middle(results, ScaleResult::cpuSeconds),
                 results.stream().mapToLong(ScaleResult::peakBytes).max().orElse(0),
                 Math.round(middle(results, ScaleResult::calls)),
-                results.stream().mapToLong(ScaleResult::checkpointBytes).max().orElse(0));
+                results.stream().mapToLong(ScaleResult::checkpointBytes).max().orElse(0),
+                middle(results, ScaleResult::completeSeconds));
     }
 
     private static double middle(List<ScaleResult> results, ToDoubleFunction<ScaleResult> value) {
@@ -181,7 +185,8 @@ final class ScaleRun implements Closeable {
                 sealing.job().cpuSeconds(),
                 Math.max(sealing.job().peakBytes(), whole.job().peakBytes()),
                 forFiles,
-                checkpoint);
+                checkpoint,
+                0);
     }
 
     private static void check(CaseData data, List<FileSealed> sealed) throws IOException {

@@ -17,6 +17,7 @@ final class ScaleTable {
     private static final List<Column<ScaleResult>> RESULT = List.of(
             new Column<>("files", result -> format("%,d × %s", result.files(), size(result.bytes() / result.files()))),
             new Column<>("slots", result -> format("%d", result.slots())),
+            new Column<>("complete → sealed", result -> format("%.2f s", result.completeSeconds())),
             new Column<>("landed → sealed", result -> format("%.2f s", result.sealSeconds())),
             new Column<>("a row and slot", result -> format("%,.0f ns", result.nanosARow())),
             new Column<>("drop → sealed", result -> format("%.1f s", result.wholeSeconds())),

@@ -1,6 +1,7 @@
 package io.landfall.bench.spark;
 
 import io.landfall.bench.contestant.RuleSql;
+import io.landfall.bench.data.MissingNumbers;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
@@ -35,6 +36,7 @@ final class ContractExpressions {
     Map<String, String> options() {
         Map<String, String> options = new TreeMap<>();
         options.put("header", "true");
+        options.put("nullValue", MissingNumbers.WORD);
         options.put("sep", String.valueOf(contract.csv().delimiter()));
         options.put("encoding", contract.csv().charset());
         options.put("quote", "\"");

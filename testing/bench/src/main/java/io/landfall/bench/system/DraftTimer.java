@@ -3,6 +3,8 @@ package io.landfall.bench.system;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Measures {@code ./landfall draft} as a user waits for it: the whole command, including the start of its JVM. */
 final class DraftTimer {
@@ -13,9 +15,11 @@ final class DraftTimer {
      *
      * @throws IOException with the command's output if it fails
      */
-    static double seconds(Path home, Path file) throws IOException, InterruptedException {
+    static double seconds(Path home, Path file, String... options) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(home.resolve("landfall").toString(), "draft", file.toString()));
+        command.addAll(List.of(options));
         long begin = System.nanoTime();
-        Process draft = new ProcessBuilder(home.resolve("landfall").toString(), "draft", file.toString())
+        Process draft = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .start();
         try {

@@ -1,53 +1,93 @@
 package io.landfall.bench.system;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.bench.contestant.ContestantOptions;
+import io.landfall.bench.data.BenchCase;
+import io.landfall.bench.data.Generator;
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
-/**
- * Gives each pass a new dataset whose files are read and compared as under a drafted contract. In a used one, the files of a pass would
- * be recognised as copies, and not be read.
- */
+/** Makes datasets with the contract that {@code ./landfall draft} writes for a case, plus the checks that all contestants make. */
 final class DraftedDatasets {
-    private static final String UNCOMPARED = "{property: landfall.duplicates, value: store}";
-    private static final String SERIES = "{property: landfall.series, value: additions}";
-    private static final String PROPERTIES = "\ncustomProperties:\n";
+    private static final String BY = "bench";
+    private static final String SERIES = "landfall.series";
+    private static final String NULL_WORDS = "landfall.nullWords";
+    private static final List<String> CHECKS =
+            List.of("logicalType", "physicalType", "logicalTypeOptions", "required", "quality", "primaryKey");
 
-    private final Path declared;
+    private final ContestantOptions options;
     private final ApplyContracts contracts;
+    private final Map<BenchCase, String> drafts = new EnumMap<>(BenchCase.class);
     private int count;
 
-    /** Takes columns, rules and SQL from the contracts in a folder. */
-    DraftedDatasets(Path declared, ContractFiles hdfs) {
-        this.declared = declared;
+    DraftedDatasets(ContestantOptions options, ContractFiles hdfs) {
+        this.options = options;
         this.contracts = new ApplyContracts(hdfs, Clock.systemUTC());
     }
 
-    /** Puts a copy of a dataset's contract into force, and returns its id. */
-    String copyOf(String dataset) throws IOException {
-        String id = dataset + "-" + ++count;
-        byte[] original = ContractReader.documents(declared).stream()
-                .filter(document -> document.name().endsWith(dataset + ContractReader.SUFFIX))
-                .filter(document -> ContractReader.read(document.name(), document.content())
-                        .dataset()
-                        .equals(dataset))
-                .findFirst()
-                .orElseThrow()
-                .content();
-        byte[] copy = drafted(new String(original, StandardCharsets.UTF_8), id).getBytes(StandardCharsets.UTF_8);
-        contracts.apply(List.of(new ContractReader.Document(id + ContractReader.SUFFIX, copy)), "bench");
+    /** Puts the contract of a new dataset into force, and returns its id. */
+    String create(BenchCase benchCase) throws IOException, InterruptedException {
+        String id = benchCase.dataset() + "-" + ++count;
+        Path folder = Files.createDirectories(options.folder().resolve("drafts").resolve(id));
+        Path file = folder.resolve(id + ContractReader.SUFFIX);
+        String draft = drafts.get(benchCase);
+        if (draft == null) {
+            DraftTimer.seconds(options.home(), Generator.sample(benchCase, folder), "--yes", "--out", file.toString());
+            draft = Files.readString(file);
+            drafts.put(benchCase, draft);
+        }
+        Files.write(file, withChecks(draft, benchCase.contract(), id));
+        Path sql = options.datasets().resolve(benchCase.dataset() + ".sql");
+        if (Files.exists(sql)) {
+            Files.copy(sql, folder.resolve(id + ".sql"));
+        }
+        contracts.apply(ContractReader.documents(folder), BY);
         return id;
     }
 
-    static String drafted(String contract, String id) {
-        String text = contract.replaceFirst("(?m)^id: .*", "id: " + id).replace(UNCOMPARED, SERIES);
-        return text.contains("landfall.reading")
-                ? text
-                : text.replace(PROPERTIES, PROPERTIES + "  - {property: landfall.reading, value: ask}\n");
+    /** The job no longer watches its folder, or keeps its history in memory. */
+    void delete(String dataset) throws IOException {
+        contracts.delete(dataset, Duration.ofDays(1), BY);
+    }
+
+    /** A draft with the names, types and rules of the columns of another contract, and with its series if it has one. */
+    static byte[] withChecks(String draft, String checks, String id) {
+        ContractEditor declared = editor(checks);
+        List<Column> columns = declared.contract().columns();
+        List<Column> drafted = editor(draft).contract().columns();
+        String renamed = draft;
+        for (int i = 0; i < columns.size(); i++) {
+            renamed = renamed.replaceAll("\\b" + drafted.get(i).name() + "\\b", columns.get(i).name());
+        }
+        ContractEditor editor = editor(renamed);
+        editor.root().put("id", id);
+        for (Column column : columns) {
+            ObjectNode source = declared.column(column.name());
+            ObjectNode target = editor.column(column.name());
+            target.remove(CHECKS).setAll(source.deepCopy().retain(CHECKS));
+            editor.setProperty(target, NULL_WORDS, declared.property(source, NULL_WORDS));
+        }
+        JsonNode series = declared.property(declared.root(), SERIES);
+        if (!series.isMissingNode()) {
+            editor.setProperty(editor.root(), SERIES, series);
+        }
+        return editor.document();
+    }
+
+    private static ContractEditor editor(String contract) {
+        return new ContractEditor(contract.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.bench.system;
 import io.landfall.bench.contestant.Contestant;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.Outcome;
+import io.landfall.bench.data.BenchCase;
 import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.ZipComment;
 import io.landfall.bench.measure.DiskCache;
@@ -38,9 +39,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Landfall on a local system: Kafka, HDFS, a JobManager and a TaskManager, checkpoints every 10 s. A run has two
- * passes over the same files, each from their rename into the inbox to the last {@code file.sealed}. In the first they are announced
- * as an upload is; its time is what is compared. In the second they settle.
+ * Landfall on a local system: Kafka, HDFS, a JobManager and a TaskManager, checkpoints every 10 s. A run delivers
+ * twice to a new dataset, and measures from the rename into the inbox to the last {@code file.sealed}. The first files settle. The second
+ * are announced as an upload is, and are compared with the first; their time is what the tables compare.
  */
 public final class LandfallContestant implements Contestant {
     private static final Duration PATIENCE = Duration.ofMinutes(30);
@@ -49,6 +50,10 @@ public final class LandfallContestant implements Contestant {
     /** Longer than a quiet job takes to notice a new contract. */
     private static final Duration NEW_CONTRACT = Duration.ofSeconds(3);
 
+    /** Their work is done for one unit of a dataset at a time. */
+    private static final List<String> SERIAL_THREADS = List.of("Claim files", "Seal files");
+
+    private final boolean forJson;
     private final Path home;
     private final Path folder;
     private final BenchSystem system;
@@ -60,9 +65,10 @@ public final class LandfallContestant implements Contestant {
     /** Brings the system up. */
     public LandfallContestant(ContestantOptions options) throws IOException, InterruptedException {
         this.home = options.home();
+        this.forJson = options.forJson();
         this.folder = options.folder();
         this.system = BenchSystem.up(options);
-        this.datasets = new DraftedDatasets(options.datasets(), system.files());
+        this.datasets = new DraftedDatasets(options, system.files());
         this.events = new EventCollector(system.bootstrapServers());
         this.commands = new CommandSender(system.bootstrapServers(), events);
     }
@@ -81,6 +87,7 @@ public final class LandfallContestant implements Contestant {
      * @param kafkaCpu processor seconds of the broker
      * @param landSeconds from the drop to the last landing
      * @param firstSeconds to the first seal
+     * @param serialCpu processor seconds of the JobManager, of claiming and of sealing
      */
     public record Pass(
             double seconds,
@@ -88,44 +95,49 @@ public final class LandfallContestant implements Contestant {
             double hdfsCpu,
             double kafkaCpu,
             double landSeconds,
-            double firstSeconds) {}
+            double firstSeconds,
+            double serialCpu) {}
 
     @Override
     public Outcome run(CaseData data, Path output) throws IOException, InterruptedException {
         try {
+            boolean isMerge = data.earlier().isPresent();
             String dataset = newDataset(data);
-            if (data.earlier().isPresent()) {
+            CaseData settling = isMerge ? data : data.other();
+            Pass dropToSealed = toSealed(settling, dataset, false);
+            requireAllRows(settling);
+            if (isMerge) {
+                delete(dataset);
+                dataset = newDataset(data);
                 fetch(events.sealedFiles(), output);
-                DiskCache.flush();
             }
+            DiskCache.flush();
             Pass complete = toSealed(data, dataset, true);
-            List<FileSealed> sealed = events.sealedFiles();
-            fetch(sealed, output);
-            if (data.earlier().isPresent()) {
+            fetch(events.sealedFiles(), output);
+            if (isMerge) {
                 CountingRows.keep(History.read(system.files(), dataset).state(), output.resolve("good"));
             }
-            // HDFS deletes in the background, so the first pass is removed from there only after the second.
-            FolderTree.remove(system.inbox().resolve(dataset));
-            String second = newDataset(data);
-            Pass dropToSealed = toSealed(data, second, false);
-            requireSame(sealed, events.sealedFiles());
-            cleanUp(dataset);
-            cleanUp(second);
+            delete(dataset);
+            Pass released = forJson ? afterLanding(data) : complete;
             Map<String, Double> further = new TreeMap<>();
+            further.put("completeToSealedSeconds", complete.seconds());
+            further.put("completeToSealedCpuSeconds", complete.job().cpuSeconds());
+            // A single file lands on one host, while the others have nothing to do.
+            further.put("serialCpuSeconds", complete.serialCpu() + (data.contents().files() == 1 ? complete.landSeconds() : 0));
             further.put("dropToSealedSeconds", dropToSealed.seconds());
             further.put("dropToSealedCpuSeconds", dropToSealed.job().cpuSeconds());
             further.put("settleSeconds", system.settle().toMillis() / 1e3);
-            further.put("dropToLandedSeconds", complete.landSeconds());
-            further.put("firstSealedSeconds", complete.firstSeconds());
-            further.put("hdfsCpuSeconds", complete.hdfsCpu());
-            further.put("kafkaCpuSeconds", complete.kafkaCpu());
+            further.put("dropToLandedSeconds", released.landSeconds());
+            further.put("firstSealedSeconds", released.firstSeconds());
+            further.put("hdfsCpuSeconds", released.hdfsCpu());
+            further.put("kafkaCpuSeconds", released.kafkaCpu());
             if (data.isWorkbook()) {
                 further.put(
                         "draftSeconds", DraftTimer.seconds(home, data.files().get(0)));
             }
             return new Outcome(
-                    complete.seconds(),
-                    complete.job().cpuSeconds(),
+                    released.seconds(),
+                    released.job().cpuSeconds(),
                     complete.job().peakBytes(),
                     List.of(output.resolve("good/*.parquet").toString()),
                     List.of(output.resolve("bad/*.parquet").toString()),
@@ -138,9 +150,32 @@ public final class LandfallContestant implements Contestant {
         }
     }
 
-    /** Prepares the dataset of one pass. */
+    /** The pass that the released keys of the JSON describe. */
+    private Pass afterLanding(CaseData data) throws IOException, InterruptedException {
+        String dataset = newDataset(data);
+        Pass pass = landedToSealed(data, dataset);
+        delete(dataset);
+        return pass;
+    }
+
+    /** Announces and drops files for a new drafted dataset, and waits until they are sealed. */
+    public Pass completeToSealed(CaseData data) throws IOException, InterruptedException {
+        String dataset = newDataset(data);
+        Pass pass = toSealed(data, dataset, true);
+        delete(dataset);
+        return pass;
+    }
+
+    /** Leaves the job nothing to do while the next contestant runs. */
+    private void delete(String dataset) throws IOException, InterruptedException {
+        datasets.delete(dataset);
+        cleanUp(dataset);
+        TimeUnit.MILLISECONDS.sleep(NEW_CONTRACT.toMillis());
+    }
+
+    /** For a merge, it has the earlier rows. */
     private String newDataset(CaseData data) throws IOException, InterruptedException {
-        String dataset = datasets.copyOf(data.contents().dataset());
+        String dataset = datasets.create(BenchCase.named(data.contents().name()).orElseThrow());
         TimeUnit.MILLISECONDS.sleep(NEW_CONTRACT.toMillis());
         Optional<CaseData> earlier = data.earlier();
         if (earlier.isPresent()) {
@@ -152,7 +187,10 @@ public final class LandfallContestant implements Contestant {
 
     /** Drops files, waits until they have landed, and then until they are sealed; the second is measured. */
     public Pass landedToSealed(CaseData data) throws IOException, InterruptedException {
-        String dataset = data.contents().dataset();
+        return landedToSealed(data, data.contents().dataset());
+    }
+
+    private Pass landedToSealed(CaseData data, String dataset) throws IOException, InterruptedException {
         commands.awaitDone(commands.send("pause", dataset));
         long dropped = move(stage(data, watched()), dataset);
         long landed = events.awaitLanded(data.contents().files(), PATIENCE);
@@ -238,18 +276,22 @@ public final class LandfallContestant implements Contestant {
         private final ProcessMeter hdfs = ProcessMeter.begin(system.pids("namenode", "datanode"));
         private final ProcessMeter kafka = ProcessMeter.begin(system.pids("kafka"));
 
+        private final double serialBefore = ProcessMeter.threadSeconds(workingProcess(), SERIAL_THREADS);
+
         Meters() throws IOException {}
 
-        Pass end(double seconds, double landSeconds, double firstSeconds) {
+        Pass end(double seconds, double landSeconds, double firstSeconds) throws IOException {
             ProcessMeter.Cost task = job.end();
-            double cpu = task.cpuSeconds() + jobManager.end().cpuSeconds();
+            double coordinating = jobManager.end().cpuSeconds();
+            double cpu = task.cpuSeconds() + coordinating;
             return new Pass(
                     seconds,
                     new ProcessMeter.Cost(cpu, task.peakBytes()),
                     hdfs.end().cpuSeconds(),
                     kafka.end().cpuSeconds(),
                     landSeconds,
-                    firstSeconds);
+                    firstSeconds,
+                    coordinating + ProcessMeter.threadSeconds(workingProcess(), SERIAL_THREADS) - serialBefore);
         }
     }
 
@@ -319,12 +361,10 @@ public final class LandfallContestant implements Contestant {
         }
     }
 
-    private static void requireSame(List<FileSealed> first, List<FileSealed> second) throws IOException {
-        long stored = first.stream().mapToLong(file -> file.rows().stored()).sum();
-        long storedAgain =
-                second.stream().mapToLong(file -> file.rows().stored()).sum();
-        if (stored != storedAgain) {
-            throw new IOException("the first pass stored %d rows, the second %d".formatted(stored, storedAgain));
+    private void requireAllRows(CaseData data) throws IOException {
+        long stored = events.sealedFiles().stream().mapToLong(file -> file.rows().stored()).sum();
+        if (stored != data.contents().good()) {
+            throw new IOException("%d rows were stored, not %d".formatted(stored, data.contents().good()));
         }
     }
 

@@ -3,6 +3,7 @@
 Prints its process id when it is ready. Then reads one JSON request a line, and prints "done" after each.
 In a request, `types` has the SQL type of each column, and `rules` has SQL for when each column:rule is broken.
 `text_rules` is the same for columns of text, each with its value in typed_<column>. `unique` lists the columns that are keys.
+`missing` has the word for a missing value, for the columns that have one.
 """
 
 import json
@@ -85,6 +86,7 @@ def scan(request, source, numbers=()):
         encoding="utf8" if request.utf8 else "utf8-lossy",
         decimal_comma=request.decimal_comma,
         ignore_errors=bool(numbers),
+        null_values=None if numbers else request.missing or None,
         glob=False,
     )
 

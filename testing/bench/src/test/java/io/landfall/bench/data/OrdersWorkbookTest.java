@@ -50,7 +50,7 @@ class OrdersWorkbookTest {
 
     private Path workbook(String name, long seed) throws IOException {
         Path file = folder.resolve(name + ".xlsx");
-        OrdersWorkbook.write(file, 0.002, seed);
+        OrdersWorkbook.write(file, 0.002, seed, 0);
         return file;
     }
 

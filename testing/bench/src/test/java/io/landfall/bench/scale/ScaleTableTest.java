@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class ScaleTableTest {
     private static final ScaleResult RESULT =
-            new ScaleResult(2, 200, 1_000_000_000, 16_000_000, 8, 12.5, 10, 900_000_000, 300, 45_000);
+            new ScaleResult(2, 200, 1_000_000_000, 16_000_000, 8, 12.5, 10, 900_000_000, 300, 45_000, 9.5);
 
     @Test
     void countsTheTimeOfARowForEverySlotAndCallsForEveryFile() {
         assertThat(RESULT.nanosARow()).isEqualTo(1_000); // two slots, eight seconds, sixteen million rows
         assertThat(RESULT.callsAFile()).isEqualTo(1.5);
-        assertThat(ScaleTable.line(RESULT)).contains("200 × 5 MB", "8.00 s", "1,000 ns", "900 MB", "1.50", "45 kB");
+        assertThat(ScaleTable.line(RESULT)).contains("200 × 5 MB", "9.50 s", "8.00 s", "1,000 ns", "900 MB", "1.50", "45 kB");
     }
 
     @Test
@@ -23,7 +23,7 @@ class ScaleTableTest {
                 List.of(RESULT), List.of(), List.of(new Latencies("nothing else to do", 2, List.of(2.5, 2.25))));
 
         assertThat(lines.subList(0, 3))
-                .allSatisfy(line -> assertThat(cells(line)).isEqualTo(10));
+                .allSatisfy(line -> assertThat(cells(line)).isEqualTo(11));
         assertThat(lines.subList(4, 7))
                 .allSatisfy(line -> assertThat(cells(line)).isEqualTo(6));
         assertThat(lines.get(6)).contains("nothing else to do", "0.25 s", "0.50 s");
@@ -31,7 +31,7 @@ class ScaleTableTest {
 
     @Test
     void holdsTheTimeWithRulesAgainstThatWithout() {
-        ScaleResult none = new ScaleResult(2, 1, 1_000_000_000, 16_000_000, 6.4, 12.5, 5, 900_000_000, 300, 45_000);
+        ScaleResult none = new ScaleResult(2, 1, 1_000_000_000, 16_000_000, 6.4, 12.5, 5, 900_000_000, 300, 45_000, 0);
         RulesCost cost = new RulesCost(5, RESULT, none);
 
         assertThat(cost.timeRatio()).isEqualTo(1.25); // 8 s of 6.4 s
