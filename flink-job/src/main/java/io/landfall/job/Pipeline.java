@@ -90,7 +90,7 @@ public final class Pipeline {
                 "propose-contracts",
                 "Propose contracts");
         DataStream<StageEvent> landed = async(
-                units(claimed, "arrived").union(units(commanded, "commanded")).keyBy(Claim::about, Types.STRING),
+                units(claimed, "arrived").union(units(commanded, "commanded")).keyBy(LandClaims::key, Types.STRING),
                 LandClaims.land(settings),
                 StageEvent.class,
                 IN_FLIGHT,

@@ -7,6 +7,9 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +42,30 @@ class ManyKeysTest {
 
         try (DirectRun run = new DirectRun(folder, contract.getBytes(UTF_8), scratch)) {
             assertThat(run.rows("count(*), max(turn)")).containsExactly("70000|1");
+        }
+        try (Stream<Path> files = Files.walk(scratch.resolve("store/curated"))) {
+            assertThat(files.filter(Files::isRegularFile)).hasSize(2);
+        }
+    }
+
+    @Test
+    void rejectsTheKeysThatATableInAnotherSplitHas(@TempDir Path folder, @TempDir Path scratch) throws Exception {
+        String contract = CONTRACT.replace(", transformLogic: turn * 2", "") + "      - {name: note, logicalType: string}\n";
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("a.zip")))) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            for (int turn = 1; turn <= 3; turn++) {
+                zip.putNextEntry(new ZipEntry(turn + ".csv"));
+                zip.write("id,turn,note\n".getBytes(UTF_8));
+                // Each table repeats the last ten keys of the one before.
+                for (int id = 3_000 * turn; id < 3_000 * turn + 3_010; id++) {
+                    zip.write((id + "," + turn + "," + "x".repeat(4_000) + "\n").getBytes(UTF_8));
+                }
+            }
+        }
+        String zipped = contract + "customProperties: [{property: landfall.filePattern, value: '**'}]\n";
+
+        try (DirectRun run = new DirectRun(folder, zipped.getBytes(UTF_8), scratch)) {
+            assertThat(run.rows("count(*), count(DISTINCT id), sum(turn)")).containsExactly("9010|9010|18010");
         }
         try (Stream<Path> files = Files.walk(scratch.resolve("store/curated"))) {
             assertThat(files.filter(Files::isRegularFile)).hasSize(2);

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.flink.api.common.JobID;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.RestartStrategyOptions;
 import org.apache.flink.core.execution.JobClient;
@@ -99,6 +100,10 @@ public final class RunningJob implements AutoCloseable {
     void startAnew(Path datasets, Duration settle, long rangeBytes) throws Exception {
         job.cancel().join();
         job = submit(folder, hdfs, datasets, settle, rangeBytes);
+    }
+
+    JobID id() {
+        return job.getJobID();
     }
 
     RealHdfs hdfs() {

@@ -4,10 +4,12 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.value.SpelledValue;
 import io.landfall.format.text.EightBytes;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
@@ -26,7 +28,11 @@ abstract sealed class ColumnValidator {
     private ColumnValidator(ColumnRules rules, FieldUnquoter fields, CsvDialect dialect) {
         this.rules = rules;
         this.fields = fields;
-        this.nullWords = new TextSet(dialect.nullWords(), Charset.forName(dialect.charset()));
+        // A word without digits is never parsed as a number, so numbers of its length need not take the slow path.
+        List<String> confusable = dialect.nullWords().stream()
+                .filter(word -> !SpelledValue.isNumber(rules.column().type()) || word.chars().anyMatch(Character::isDigit))
+                .toList();
+        this.nullWords = new TextSet(confusable, Charset.forName(dialect.charset()));
     }
 
     /** Creates the validator for a column's type. */

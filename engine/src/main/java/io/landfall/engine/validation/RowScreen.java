@@ -114,7 +114,7 @@ public final class RowScreen {
                     || row.rule().equals("encoding")
                     || isReadable(row)
                     || isRemark(row)
-                    || (row.rule().equals("type") && mayHaveWords.contains(row.column()))
+                    || mayBeCode(row)
                     || (isAtEdge
                             && row.rule().equals("type")
                             && row.value().chars().noneMatch(Character::isDigit))) {
@@ -145,6 +145,13 @@ public final class RowScreen {
                                 batch.recordStart(row),
                                 Math.min(MAX_SHOWN, batch.recordLength(row)),
                                 charset)));
+    }
+
+    /** The search asks about words among whole numbers, but not about mistyped numbers. */
+    private boolean mayBeCode(RejectedRow row) {
+        return row.rule().equals("type")
+                && mayHaveWords.contains(row.column())
+                && (row.value().isEmpty() || !Character.isDigit(row.value().charAt(0)));
     }
 
     private boolean mayBeCut(SliceBatch batch) {

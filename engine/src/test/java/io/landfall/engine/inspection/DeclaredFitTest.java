@@ -37,12 +37,39 @@ class DeclaredFitTest {
         assertThat(fits("batch,heat\nred,310\nblue,450\n,760\n")).isFalse();
     }
 
+    @Test
+    void aWordAmongWholeNumbersRaisesADoubtAndATypingErrorDoesNot() throws IOException {
+        DatasetContract rooms = ContractReader.read("rooms", """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: rooms
+                version: 1.0.0
+                status: active
+                schema:
+                  - name: rows
+                    properties:
+                      - {name: guest, logicalType: string}
+                      - {name: room, logicalType: integer}
+                customProperties:
+                  - {property: landfall.reading, value: ask}
+                  - {property: landfall.series, value: additions}
+                  - {property: landfall.overview, value: {sums: []}}
+                """.getBytes(StandardCharsets.UTF_8));
+
+        assertThat(fits(rooms, "guest,room\nG1,31\nG2,4o7\nG3,52\n")).isTrue();
+        assertThat(fits(rooms, "guest,room\nG1,31\nG2,attic\nG3,52\n")).isFalse();
+    }
+
     private static boolean fits(String text) throws IOException {
+        return fits(KILN, text);
+    }
+
+    private static boolean fits(DatasetContract contract, String text) throws IOException {
         BytesOriginal original = new BytesOriginal(text.getBytes(StandardCharsets.UTF_8));
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
-            DeclaredContent content = new DeclaredContent(KILN, Long.MAX_VALUE);
-            Inspection declared = content.inspect(container, new ZipContent(KILN).data(container));
-            return DeclaredFit.check(KILN, original, content, declared, Surroundings.NONE, proof -> false)
+            DeclaredContent content = new DeclaredContent(contract, Long.MAX_VALUE);
+            Inspection declared = content.inspect(container, new ZipContent(contract).data(container));
+            return DeclaredFit.check(contract, original, content, declared, Surroundings.NONE, proof -> false)
                     .isPresent();
         }
     }

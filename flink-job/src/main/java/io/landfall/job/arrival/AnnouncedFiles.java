@@ -29,6 +29,13 @@ final class AnnouncedFiles implements Supplier<Set<String>> {
     /** Takes the new announcements from HDFS, and returns them with the recent ones. */
     @Override
     public Set<String> get() {
+        takeNew();
+        return versions;
+    }
+
+    /** Returns whether there were any. */
+    boolean takeNew() {
+        boolean isAny = false;
         try {
             if (hdfs == null) {
                 hdfs = Hdfs.connect(root);
@@ -38,12 +45,13 @@ final class AnnouncedFiles implements Supplier<Set<String>> {
                     String path = Announcements.COMPLETE + "/" + name;
                     hdfs.read(path).ifPresent(this::add);
                     hdfs.delete(path);
+                    isAny = true;
                 }
             }
         } catch (IOException e) {
             LOG.warn("can't read which uploads are complete, so they settle: {}", e.toString());
         }
-        return versions;
+        return isAny;
     }
 
     private void add(byte[] lines) {

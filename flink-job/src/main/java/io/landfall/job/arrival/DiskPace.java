@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DiskPace implements ScanPace {
     private static final Logger LOG = LoggerFactory.getLogger(DiskPace.class);
-    private static final Set<String> WATCHABLE = Set.of("ext4", "xfs", "btrfs", "zfs", "overlay", "tmpfs");
+    static final Set<String> WATCHABLE = Set.of("ext4", "xfs", "btrfs", "zfs", "overlay", "tmpfs");
     private static final Duration QUIET = Duration.ofSeconds(30);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
     private static final Duration RETRY = Duration.ofHours(1);

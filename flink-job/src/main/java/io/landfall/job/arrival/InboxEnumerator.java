@@ -11,10 +11,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
@@ -46,8 +45,7 @@ final class InboxEnumerator implements SplitEnumerator<InboxSplit, InboxState> {
     private final MountStateTracker mount;
     private final PendingSplits<InboxSplit> pending;
     private final Instant started;
-    private final ScheduledExecutorService scanner =
-            Executors.newSingleThreadScheduledExecutor(InboxEnumerator::thread);
+    private final ExecutorService scanner = Executors.newSingleThreadExecutor(InboxEnumerator::thread);
     private volatile @Nullable ScanReport last;
     private final AtomicLong errors = new AtomicLong();
     private volatile @Nullable Throwable failure;
@@ -144,15 +142,15 @@ final class InboxEnumerator implements SplitEnumerator<InboxSplit, InboxState> {
     }
 
     /** In the scanner's thread. */
-    @SuppressWarnings("FutureReturnValueIgnored") // what goes wrong in a scan is caught here
     private void scan() {
         try {
             ScanReport report = watch.scan();
             last = report;
             errors.addAndGet(report.errors());
             context.runInCoordinatorThread(() -> scanned(report));
-            scanner.schedule(this::scan, rest(report).toMillis(), TimeUnit.MILLISECONDS);
-        } catch (CancellationException | RejectedExecutionException e) {
+            watch.pause(rest(report));
+            scanner.execute(this::scan);
+        } catch (InterruptedException | CancellationException | RejectedExecutionException e) {
             scanner.shutdown(); // the job is ending
         } catch (RuntimeException | Error e) {
             failure = e; // thrown by the next tick, in the thread whose failure ends the job

@@ -58,6 +58,7 @@ public final class InboxSource
             SplitEnumeratorContext<InboxSplit> context, InboxState state) {
         InboxMemory memory = InboxEnumerator.memory(state);
         Clock clock = Clock.systemUTC();
+        AnnouncedFiles uploads = new AnnouncedFiles(settings.hdfs());
         CurrentRules rules = new CurrentRules(contracts);
         InboxWatch watch = new InboxWatch(
                 new MountedInbox(Path.of(settings.inbox()), settings.sentinel()),
@@ -66,10 +67,10 @@ public final class InboxSource
                 memory,
                 new PresenceSchedule(new HistoriesInForce(settings.hdfs())),
                 new InboxScan.Patience(
-                        settings.settle(), settings.waitLimit(), SteadyTime::now, new AnnouncedFiles(settings.hdfs())),
+                        settings.settle(), settings.waitLimit(), SteadyTime::now, uploads),
                 clock,
                 state.sentinelSeen());
-        watch.paceBy(new PaceByMount(settings));
+        watch.paceBy(new PaceByMount(settings, uploads));
         FormUnits units = new FormUnits(watch::mayShareUnits);
         return new InboxEnumerator(context, watch, rules::number, memory, units, settings.scanInterval(), clock, state);
     }

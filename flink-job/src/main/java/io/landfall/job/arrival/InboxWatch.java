@@ -87,6 +87,11 @@ final class InboxWatch {
         paces = chosen;
     }
 
+    /** Waits for the next scan, at most so long. */
+    void pause(Duration time) throws InterruptedException {
+        pace.pause(time);
+    }
+
     /** Frees what the pace holds. */
     void close() {
         pace.close();

@@ -23,10 +23,11 @@ final class PaceByMount implements Supplier<ScanPace> {
     private final ScanPace cloud;
     private @Nullable Hdfs hdfs;
 
-    PaceByMount(JobSettings settings) {
+    PaceByMount(JobSettings settings, AnnouncedFiles uploads) {
         this.root = settings.hdfs();
         this.inbox = new CloudFolder(Path.of(settings.inbox()));
-        this.disk = new DiskPace(Path.of(settings.inbox()), settings.settle(), SteadyTime::now);
+        Path folder = Path.of(settings.inbox());
+        this.disk = new UploadWatch(folder, new DiskPace(folder, settings.settle(), SteadyTime::now), uploads::takeNew);
         this.cloud = new CloudPace(settings.listingsPerHour(), settings.settle(), this::announced, SteadyTime::now);
     }
 

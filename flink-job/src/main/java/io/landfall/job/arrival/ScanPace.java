@@ -1,6 +1,8 @@
 package io.landfall.job.arrival;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Decides which folders a scan lists. It keeps no listing: the files of a folder that is left out are neither judged nor forgotten.
@@ -33,6 +35,11 @@ interface ScanPace extends AutoCloseable {
 
     /** Treats all folders as changed, after new contracts or a failure of the mount. */
     default void reset() {}
+
+    /** Waits for the next scan, at most so long. */
+    default void pause(Duration time) throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(time.toNanos());
+    }
 
     /** Any thread may call this. */
     @Override

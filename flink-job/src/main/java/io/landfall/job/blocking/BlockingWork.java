@@ -23,9 +23,10 @@ public final class BlockingWork {
     private final List<ExecutorService> executors = new ArrayList<>();
     private volatile boolean closed;
 
-    /** Threads for one kind of work. */
+    /** Threads for one kind of work, named after the calling task. */
     public ExecutorService threads(int count) {
-        ExecutorService executor = Executors.newFixedThreadPool(count);
+        String task = Thread.currentThread().getName();
+        ExecutorService executor = Executors.newFixedThreadPool(count, work -> new Thread(work, task + " worker"));
         executors.add(executor);
         return executor;
     }

@@ -21,6 +21,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.apache.flink.api.connector.source.SourceEvent;
 import org.apache.flink.api.connector.source.SplitEnumerator;
@@ -44,6 +45,9 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     /** Looks take at most one part in so many of the time: a long queue is listed less often. */
     private static final int REST = 4;
 
+    /** A shorter queue is listed at once when a task signals work. */
+    private static final int SHORT_QUEUE = 8;
+
     /** A reader begins the next split while the parts of the last one are finished. */
     private static final int SPLITS_AHEAD = 2;
 
@@ -55,6 +59,7 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     private final PendingSplits<RangeSplit> pending;
     private final Set<String> taken;
     private final QueueMetrics metrics;
+    private final AtomicBoolean signalled = new AtomicBoolean();
     private final CheckpointPace pace = new CheckpointPace(System.nanoTime());
 
     /** True at first, since Flink keeps the interval that an enumerator chose before a failure, and HDFS its marker. */
@@ -115,7 +120,8 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
         }
         if (unread.isEmpty()) {
             long now = System.nanoTime();
-            if (now < nextLook || (now - lastWork > IDLE_AFTER_NANOS && now - lookBegan < IDLE_LOOK_NANOS)) {
+            boolean isUrgent = signalled.getAndSet(false) && pointers.size() < SHORT_QUEUE;
+            if ((now < nextLook && !isUrgent) || (now - lastWork > IDLE_AFTER_NANOS && now - lookBegan < IDLE_LOOK_NANOS)) {
                 return Optional.empty();
             }
             lookBegan = now;
@@ -219,6 +225,7 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
 
     @Override
     public void handleSourceEvent(int subtask, SourceEvent working) {
+        signalled.set(true);
         lastWork = System.nanoTime();
         context.callAsync(this::lookIfDue, this::take);
     }

@@ -3,13 +3,18 @@ package io.landfall.job.arrival;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.cloud.Announcements;
+import io.landfall.contract.internal.cloud.CloudFolder;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which files need not settle. */
@@ -82,6 +87,25 @@ class CompleteFilesTest {
         assertThat(watch.names(1)).isEmpty();
         assertThat(watch.names(2)).isEmpty();
         assertThat(watch.names(11)).containsExactly("new.csv");
+    }
+
+    @Test
+    @Timeout(60)
+    void onlyAnUploadEndsThePauseBetweenScans() throws IOException, InterruptedException {
+        Assumptions.assumeTrue(DiskPace.WATCHABLE.contains(CloudFolder.fileSystemOf(folder)));
+        AtomicBoolean isAnnounced = new AtomicBoolean();
+        Duration pause = Duration.ofMillis(200);
+        try (UploadWatch uploads = new UploadWatch(folder.resolve("inbox"), ScanPace.ALWAYS, isAnnounced::get)) {
+            watch.paced(clock -> uploads).scan(0);
+            put("copied.csv", "abc");
+            long begin = System.nanoTime();
+            uploads.pause(pause);
+            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(pause.dividedBy(2));
+
+            isAnnounced.set(true);
+            put("uploaded.csv", "abc");
+            uploads.pause(Duration.ofHours(1));
+        }
     }
 
     private void put(String name, String content) throws IOException {

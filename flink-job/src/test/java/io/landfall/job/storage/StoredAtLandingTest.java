@@ -66,8 +66,32 @@ class StoredAtLandingTest {
     /** More than a megabyte, in several batches. */
     private static final String LARGE = rows("A", 5_000);
 
+    /** 135 times 0 to 36, and 1 to 5. */
+    private static final String TOTAL = "Total,,,89925\n";
+
     @TempDir
     private Path folder;
+
+    private String document = CONTRACT;
+    private int rangeBytes = 32 << 20;
+
+    @Test
+    void eachSplitOfAUnitIsPublishedOrDiscardedByItself() throws IOException {
+        rangeBytes = 1_500_000;
+        Outcome outcome = compare(LARGE, rows("B", 9), rows("C", 5_000) + TOTAL, rows("D", 5_000), rows("E", 9));
+
+        assertThat(outcome.manifest().splits()).hasSize(3);
+        assertThat(outcome.storedAtLanding()).isEqualTo(2);
+    }
+
+    @Test
+    void sqlGetsTheSameTypedRows() throws IOException {
+        document = CONTRACT.replace("name: gate,", "name: gate, transformLogic: upper(gate),");
+        Outcome outcome = compare(LARGE);
+
+        assertThat(outcome.storedAtLanding()).isEqualTo(1);
+        assertThat(outcome.parts().keySet()).anyMatch(part -> part.endsWith(".typed.tmp"));
+    }
 
     @Test
     void aPlainFileIsNotReadAgain() throws IOException {
@@ -76,7 +100,7 @@ class StoredAtLandingTest {
 
     @Test
     void aTotalAtTheEndDiscardsWhatWasStored() throws IOException {
-        assertThat(compare(LARGE + "Total,,,99\n").storedAtLanding()).isZero();
+        assertThat(compare(LARGE + TOTAL).storedAtLanding()).isZero();
     }
 
     @Test
@@ -121,7 +145,7 @@ class StoredAtLandingTest {
 
     private Outcome compare(String... files) throws IOException {
         Path inbox = Files.createDirectories(folder.resolve("inbox/scales"));
-        DatasetContract contract = ContractReader.read("scales", CONTRACT.getBytes(StandardCharsets.UTF_8));
+        DatasetContract contract = ContractReader.read("scales", document.getBytes(StandardCharsets.UTF_8));
         List<SettledFile> settled = new ArrayList<>();
         for (String text : files) {
             String name = (char) ('a' + settled.size()) + ".csv";
@@ -144,14 +168,14 @@ class StoredAtLandingTest {
     private JobSettings land(String store, List<SettledFile> files) throws IOException {
         String root = Hdfs.scratchRoot(Files.createDirectory(folder.resolve(store)));
         JobSettings settings =
-                new JobSettings(root, folder.resolve("inbox").toString(), Duration.ZERO, Duration.ZERO, 32 << 20);
+                new JobSettings(root, folder.resolve("inbox").toString(), Duration.ZERO, Duration.ZERO, rangeBytes);
         Hdfs hdfs = Hdfs.connect(root);
         Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
         CatchUp.beginIfNew(hdfs);
         new ApplyContracts(hdfs, clock)
                 .apply(
                         List.of(new ContractReader.Document(
-                                "scales.odcs.yaml", CONTRACT.getBytes(StandardCharsets.UTF_8))),
+                                "scales.odcs.yaml", document.getBytes(StandardCharsets.UTF_8))),
                         "test");
         LandUnit landing = store.equals("once")
                 ? LandUnit.storingRows(settings, hdfs, clock)

@@ -12,13 +12,18 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices new ledger entries, changes and contracts for all targets together, with about two requests a second however many datasets there are.
+/** Notices new ledger entries, changes and contracts for all targets together, with two requests a check however many datasets there are.
  * While the job is idle, it only asks whether that still holds: the job wakes when a file arrives, before there are rows.
  */
 public final class LedgerWatch implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWatch.class);
     private static final long PAUSE_MILLIS = 1_000;
     private static final long IDLE_PAUSE_MILLIS = 3_000;
+
+    /** For a minute after the job has woken or the ledger has changed. People then send files, and wait for their totals. */
+    private static final long BUSY_PAUSE_MILLIS = 150;
+
+    private static final long BUSY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int CONTRACTS_EVERY = 5;
 
     private final WebHdfs hdfs;
@@ -27,6 +32,7 @@ public final class LedgerWatch implements Runnable {
     private final Map<String, List<String>> expected = new ConcurrentHashMap<>();
     private volatile boolean isJobIdle;
     private long checks;
+    private long busyUntil = System.nanoTime();
     private long changes;
 
     public LedgerWatch(WebHdfs hdfs) {
@@ -38,7 +44,8 @@ public final class LedgerWatch implements Runnable {
         try {
             while (true) {
                 check();
-                Thread.sleep(isJobIdle ? IDLE_PAUSE_MILLIS : PAUSE_MILLIS);
+                long pause = System.nanoTime() - busyUntil < 0 ? BUSY_PAUSE_MILLIS : PAUSE_MILLIS;
+                Thread.sleep(isJobIdle ? IDLE_PAUSE_MILLIS : pause);
             }
         } catch (InterruptedException e) {
             LOG.debug("ended");
@@ -51,6 +58,7 @@ public final class LedgerWatch implements Runnable {
                 isJobIdle = hdfs.modified(Layout.JOB_IDLE).isPresent();
             }
             if (isJobIdle) {
+                busyUntil = System.nanoTime() + BUSY_NANOS;
                 return;
             }
             List<WebHdfs.Entry> listed = hdfs.list(Layout.LEDGER);
@@ -58,11 +66,13 @@ public final class LedgerWatch implements Runnable {
                     checks++ % CONTRACTS_EVERY == 0 ? hdfs.modified(Layout.CONTRACT_SETS) : contracts;
             if (!listed.equals(folders) || !applied.equals(contracts) || hasExpected()) {
                 folders = listed;
+                busyUntil = System.nanoTime() + BUSY_NANOS;
                 contracts = applied;
                 signal();
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("HDFS does not answer", e);
+            busyUntil = System.nanoTime();
             signal(); // each target then meets the failure and reports it
         }
     }

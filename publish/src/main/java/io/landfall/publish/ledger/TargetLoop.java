@@ -87,7 +87,7 @@ public final class TargetLoop implements Runnable {
                         // More versions are likely soon after one.
                         idle = versions > 0 ? 0 : Math.min(idle + IDLE_STEP_MILLIS, PAUSE_MILLIS);
                         if (idle < PAUSE_MILLIS) {
-                            Thread.sleep(idle);
+                            watch.awaitChange(seen, idle);
                         } else {
                             awaitWork(seen, target);
                         }

@@ -37,6 +37,7 @@ public final class CatchUp {
     public static List<Claims> all(Hdfs hdfs) throws IOException {
         List<Claims> all = new ArrayList<>();
         Set<String> deleted = new ContractStore(hdfs).deleted().keySet();
+        deleted.forEach(Commits.of(hdfs)::release);
         for (String dataset : hdfs.names(Layout.LEDGER)) {
             if (!deleted.contains(dataset)) {
                 all.add(one(hdfs, dataset));

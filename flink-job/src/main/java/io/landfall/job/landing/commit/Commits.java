@@ -167,6 +167,18 @@ public final class Commits {
         of(dataset).writer().expectUnadopted();
     }
 
+    /** Frees the memory of a dataset that is not in use. The next use reads its history again. */
+    void release(String dataset) {
+        Locked locked = datasets.get(dataset);
+        if (locked != null && locked.lock().tryLock()) {
+            try {
+                locked.writer().release();
+            } finally {
+                locked.lock().unlock();
+            }
+        }
+    }
+
     private Locked of(String dataset) {
         return datasets.computeIfAbsent(
                 dataset, any -> new Locked(new ReentrantLock(true), new DatasetWriter(hdfs, dataset)));

@@ -45,6 +45,12 @@ final class DatasetWriter {
         mayHaveUnadopted = true;
     }
 
+    void release() {
+        log = null;
+        comparing = null;
+        mayHaveUnadopted = true;
+    }
+
     /** Names the contract of a file, which decides if the dataset has no other. */
     void pinned(String contract) {
         lastPinned = contract.isEmpty() ? lastPinned : contract;

@@ -24,6 +24,11 @@ public final class LandClaims {
         });
     }
 
+    /** Spreads the units of a dataset over the tasks. The same unit, and all generations of a single file, meet in one. */
+    public static String key(Claim claim) {
+        return claim.unit().isOfMany() ? claim.unit().id() : claim.unit().file().fileId();
+    }
+
     private static boolean isCorrection(Claim claim) {
         return !claim.unit().isOfMany()
                 && CorrectionName.matches(

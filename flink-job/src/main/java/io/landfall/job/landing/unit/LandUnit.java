@@ -36,6 +36,7 @@ import io.landfall.job.landing.copy.OpenProofs;
 import io.landfall.job.landing.copy.RawCopies;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lands a claimed unit: reads each of its files once, keeps their untouched bytes, and writes down in one manifest what each
@@ -56,7 +58,12 @@ import java.util.stream.Collectors;
 public final class LandUnit {
     private static final String STAGE = "landing";
     private static final int UNITS_REMEMBERED = 1_000;
-    private static final int UNITS_IN_MEMORY = 2;
+
+    /** The tasks of a process share its heap. */
+    private static final Semaphore IN_MEMORY = new Semaphore(Math.max(2, StoreWhileProving.MAX_UNITS), true);
+
+    /** By the hash of a unit. After a restore, two tasks may have the same one. */
+    private static final List<Object> MANIFEST_LOCKS = Stream.generate(Object::new).limit(64).toList();
 
     /** After a unit was stored in vain, so many further ones of its dataset are proven first. They are likely to have its layout. */
     private static final int UNITS_AFTER_FAILED_PROOF = 8;
@@ -68,11 +75,11 @@ public final class LandUnit {
     private final Inputs inputs;
     private final CopyFiles copies;
     private final ExamineFile examining;
-    private final Object manifests = new Object();
+
     private final WriteLedger ledger;
     private final boolean storesRows;
     private final Map<String, Integer> toProveFirst = new ConcurrentHashMap<>();
-    private final Semaphore inMemory = new Semaphore(UNITS_IN_MEMORY);
+
     private final Map<UnitRef, Boolean> done = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
@@ -166,11 +173,16 @@ public final class LandUnit {
         if (!claim.unit().isOfMany()) {
             return landUnder(claim, contract);
         }
-        inMemory.acquireUninterruptibly();
+        try {
+            IN_MEMORY.acquire();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the job ended before unit " + claim.unit().id() + " landed");
+        }
         try {
             return landUnder(claim, contract);
         } finally {
-            inMemory.release();
+            IN_MEMORY.release();
         }
     }
 
@@ -189,7 +201,7 @@ public final class LandUnit {
             boolean mayBeLanded = claim.unit().isOfMany()
                     || copied.files().get(0).failure().map(Failure::reason).equals(Optional.of(AllInputs.GONE));
             Manifest manifest;
-            synchronized (claim.unit().isOfMany() ? manifests : storing) {
+            synchronized (claim.unit().isOfMany() ? lockOf(claim.unit()) : storing) {
                 Optional<Manifest> meanwhile = mayBeLanded ? landedBefore(claim) : Optional.empty();
                 if (meanwhile.isPresent()) {
                     return meanwhile.get();
@@ -202,6 +214,10 @@ public final class LandUnit {
             }
             return manifest;
         }
+    }
+
+    private static Object lockOf(UnitRef unit) {
+        return MANIFEST_LOCKS.get(Math.floorMod(unit.hashCode(), MANIFEST_LOCKS.size()));
     }
 
     /** A unit's files under one contract, before their copies are kept. */

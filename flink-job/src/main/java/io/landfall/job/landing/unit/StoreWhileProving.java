@@ -42,8 +42,8 @@ final class StoreWhileProving implements AutoCloseable {
     private static final int MAX_SPLITS = 3;
 
     private static final long HEAP_PER_UNIT = 256L << 20;
-    private static final Semaphore UNITS =
-            new Semaphore((int) Math.min(64, Runtime.getRuntime().maxMemory() / HEAP_PER_UNIT));
+    static final int MAX_UNITS = (int) Math.min(64, Runtime.getRuntime().maxMemory() / HEAP_PER_UNIT);
+    private static final Semaphore UNITS = new Semaphore(MAX_UNITS);
     private static final int THREADS = 4;
 
     private final Hdfs hdfs;

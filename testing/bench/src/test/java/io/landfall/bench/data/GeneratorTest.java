@@ -126,7 +126,7 @@ class GeneratorTest {
                 .filter(rule -> !rule.isEmpty())
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
         assertThat(data.contents().rejects()).isEqualTo(broken);
-        assertThat(broken).hasSize(11);
+        assertThat(broken).hasSize(12);
         assertThat((double) data.contents().bad() / data.contents().rows()).isBetween(0.008, 0.012);
     }
 
