@@ -5,6 +5,7 @@ import io.landfall.bench.data.BenchCase;
 import io.landfall.bench.measure.MeasureOptions;
 import io.landfall.bench.measure.Measurement;
 import io.landfall.bench.result.PageSection;
+import io.landfall.bench.result.RatioLimit;
 import io.landfall.bench.result.Report;
 import io.landfall.bench.result.RunResult;
 import io.landfall.deployer.terminal.Refusal;
@@ -84,6 +85,11 @@ final class BenchCommand implements Callable<Integer> {
     private boolean flame;
 
     @Option(
+            names = "--judged",
+            description = "Run each case that has a limit, with the contestants of its limits, in place of --case.")
+    private boolean judged;
+
+    @Option(
             names = "--sql",
             paramLabel = "file",
             description =
@@ -98,7 +104,7 @@ final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         BenchOptions order = new BenchOptions(
-                cases(), contestants(), runs, scale, options.seed(), options.json(), options.write(), flame, sql);
+                cases(), contestants(), runs, scale, options.seed(), options.json(), options.write(), flame, sql, judged);
         options.checkPage(home.root().resolve("docs/performance.md"), PageSection.RESULTS);
         Path folder = LocalSettings.load(home, System.getenv()).var("bench");
         return CommandLock.holding(folder, "bench", () -> run(order, folder));
@@ -120,7 +126,7 @@ final class BenchCommand implements Callable<Integer> {
 
     private List<BenchCase> cases() {
         Set<BenchCase> chosen = new LinkedHashSet<>();
-        for (String name : cases) {
+        for (String name : judged ? RatioLimit.cases() : cases) {
             chosen.add(
                     BenchCase.named(name)
                             .orElseThrow(

@@ -2,6 +2,7 @@ package io.landfall.bench;
 
 import io.landfall.bench.contestant.ContestantKind;
 import io.landfall.bench.data.BenchCase;
+import io.landfall.bench.result.RatioLimit;
 import io.landfall.deployer.terminal.Refusal;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param write whether the page in docs is written
  * @param flame whether a further run of each is profiled
  * @param sql what goes over the rows beside the contract
+ * @param judged whether a case has only the contestants of its limits
  */
 public record BenchOptions(
         List<BenchCase> cases,
@@ -32,7 +34,8 @@ public record BenchOptions(
         Optional<Path> json,
         boolean write,
         boolean flame,
-        Optional<Path> sql) {
+        Optional<Path> sql,
+        boolean judged) {
 
     private static final Set<ContestantKind> SQL = Set.of(ContestantKind.DUCKDB, ContestantKind.LANDFALL);
 
@@ -61,7 +64,7 @@ public record BenchOptions(
 
     /** The chosen contestants that can read a case. */
     List<ContestantKind> contestantsOf(BenchCase benchCase) {
-        return contestants.stream().filter(kind -> kind.reads(benchCase)).toList();
+        return contestants.stream().filter(kind -> kind.reads(benchCase) && (!judged || RatioLimit.needs(benchCase.word(), kind.word()))).toList();
     }
 
     private static void requireReader(BenchCase benchCase, List<ContestantKind> chosen) {

@@ -33,8 +33,7 @@ class BenchIT {
                 20260301,
                 Optional.empty(),
                 false,
-                false,
-                Optional.empty());
+                false, Optional.empty(), false);
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         List<RunResult> results;

@@ -41,7 +41,6 @@ class BenchOptionsTest {
                 1,
                 Optional.empty(),
                 false,
-                false,
-                Optional.empty());
+                false, Optional.empty(), false);
     }
 }

@@ -25,6 +25,16 @@ public record RatioLimit(String caseName, String contestant, double wall) {
     /** The limits of {@code ./landfall draft}. */
     static final List<RatioLimit> DRAFT = List.of(new RatioLimit("workbook", "calamine", 2));
 
+    /** The cases that have a limit. */
+    public static List<String> cases() {
+        return FROM_DROP.stream().map(RatioLimit::caseName).distinct().toList();
+    }
+
+    /** Whether a limit of a case needs the time of a contestant. */
+    public static boolean needs(String caseName, String contestant) {
+        return contestant.equals(ContestantSummary.OURS) || find(FROM_DROP, caseName, contestant).isPresent();
+    }
+
     static Optional<RatioLimit> find(List<RatioLimit> limits, String caseName, String contestant) {
         return limits.stream()
                 .filter(limit ->
