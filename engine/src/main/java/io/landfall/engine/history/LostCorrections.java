@@ -38,7 +38,7 @@ final class LostCorrections {
     /** One finding for each corrected version that loses a correction in any fork in which the version is accepted. */
     List<Finding> in(Pending pending, Collection<Pending> forks, String id) throws IOException {
         Version version = pending.get(id);
-        if (version.stored().file().wasCollected()) {
+        if (version.stored().file().wasCollected() || !pending.mayHaveCorrected(any -> true)) {
             return List.of();
         }
         Map<String, RowSet> ending = new TreeMap<>();
@@ -64,6 +64,9 @@ final class LostCorrections {
                 find(version, corrected, pending.counting(old.id()), each.getValue())
                         .ifPresent(found::add);
             }
+        }
+        if (!pending.mayHaveCorrected(LostCorrections::isReturned)) {
+            return found;
         }
         for (Version old : pending.all(other -> isReturned(other) && mayFollow(other, version))) {
             if (mayOverlap(old, version) ? !isOutdated(pending, forks, old) : isFirstToFollow(pending, old, version)) {

@@ -32,6 +32,7 @@ final class Pending {
     private final Map<String, RowSet> ended = new LinkedHashMap<>();
     private final Map<String, RowSet> lost = new HashMap<>();
     private final Set<String> linked = new HashSet<>();
+    private final List<Version> corrected = new ArrayList<>();
 
     /** Ids of versions by path and by hash, and paths by the id of a version. The three kinds of keys can't be equal. */
     private final Map<String, Set<String>> index = new HashMap<>();
@@ -69,6 +70,9 @@ final class Pending {
 
     void put(Version version) {
         versions.put(version.id(), version);
+        if (!version.stored().corrections().isEmpty()) {
+            corrected.add(version);
+        }
         enter(version.path(), version.id());
         version.decision().links().forEach(link -> linked.add(link.line()));
         enter(version.stored().sha256(), version.id());
@@ -181,6 +185,12 @@ final class Pending {
                 .filter(place ->
                         place.version().equals(version.id()) && !place.gone() && place.outcome() == Place.Outcome.READ)
                 .findFirst();
+    }
+
+    /** False if no version with corrections is wanted. It does not scan the others. */
+    boolean mayHaveCorrected(Predicate<Version> wanted) {
+        return corrected.stream().anyMatch(wanted)
+                || (parent == null ? state.corrected().stream().anyMatch(wanted) : parent.mayHaveCorrected(wanted));
     }
 
     /** Scans all versions. */

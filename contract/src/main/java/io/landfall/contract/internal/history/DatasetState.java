@@ -30,6 +30,7 @@ public final class DatasetState {
     private final Map<String, List<String>> pathsByVersion = new HashMap<>();
     private final Set<String> doubted = new LinkedHashSet<>();
     private final Set<String> linked = new HashSet<>();
+    private final Set<String> corrected = new HashSet<>();
     private final Map<String, ClosedPeriod> closed = new TreeMap<>();
     private final Map<Long, HeldChange> heldChanges = new TreeMap<>();
     private long number;
@@ -100,12 +101,16 @@ public final class DatasetState {
             unlist(byPath, old.path(), id);
             unlist(byContent, old.stored().sha256(), id);
             doubted.remove(id);
+            corrected.remove(id);
         }
         if (version.status() == Decision.Status.EXPIRED) {
             forget(version);
             return;
         }
         list(byPath, version.path(), id);
+        if (!version.stored().corrections().isEmpty()) {
+            corrected.add(id);
+        }
         version.decision().links().forEach(link -> linked.add(link.line()));
         list(byContent, version.stored().sha256(), id);
         if (version.decision().doubt().isPresent()) {
@@ -185,6 +190,11 @@ public final class DatasetState {
     /** The versions that wait or are amber with a doubt. */
     public List<Version> doubted() {
         return all(doubted);
+    }
+
+    /** The versions that have corrections, in no order. */
+    public List<Version> corrected() {
+        return all(corrected);
     }
 
     /** The closed periods, in the order of their ids. One may be within another. */

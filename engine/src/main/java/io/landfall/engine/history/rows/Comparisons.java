@@ -22,6 +22,8 @@ final class Comparisons {
     /** So many rows at each end of a version are its sample. */
     static final int SAMPLED_ROWS = 10_000;
 
+    private static final int ONE_PROBED_IN = 4;
+
     private final RowShape shape;
     private final StoredBlocks blocks;
     private final HashJoin join;
@@ -50,7 +52,7 @@ final class Comparisons {
                         .ifPresentOrElse(shared -> results.put(other.id(), shared), () -> open.add(other));
             }
         }
-        List<Version> ordered = blocks.byPart(open);
+        List<Version> ordered = by == By.VALUES ? probe(version, blocks.byPart(open)) : blocks.byPart(open);
         List<Shared> fresh = ordered.isEmpty()
                 ? List.of()
                 : by == By.LABELS ? byLabels(version, ordered) : compare(version, ordered, by);
@@ -66,6 +68,23 @@ final class Comparisons {
         return others.stream()
                 .map(other -> results.getOrDefault(
                         other.id(), new Shared(other.id(), RowSet.NONE, RowSet.NONE, RowSet.NONE, false)))
+                .toList();
+    }
+
+    /** Leaves out the others that differ in a few columns, so that their further columns need not be read. */
+    private List<Version> probe(Version version, List<Version> others) throws IOException {
+        List<String> columns = RowShape.spread(shape.probed(), shape.compared().size() / ONE_PROBED_IN);
+        if (others.isEmpty() || columns.size() < 2) {
+            return others;
+        }
+        Function<Block, RowHashes> hashes = block -> shape.hashes(block, columns);
+        List<Paired> pairs = join.pair(
+                side(version, RowSet.ALL, hashes),
+                others.stream().map(other -> side(other, RowSet.ALL, hashes)).toList(),
+                true);
+        return IntStream.range(0, others.size())
+                .filter(i -> !pairs.get(i).mine().rows().isEmpty())
+                .mapToObj(others::get)
                 .toList();
     }
 

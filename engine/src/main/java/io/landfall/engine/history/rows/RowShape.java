@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How a contract sees stored rows: their types, key, compared values, time and sums. */
 public final class RowShape {
     private static final Retyping DERIVED = new Retyping(new ColumnType.Text(), ZoneOffset.UTC, false);
     private static final Retyping DERIVED_KEY = new Retyping(new ColumnType.Text(), ZoneOffset.UTC, true);
+    private static final int MAX_PROBED = 8;
     private static final long YEAR_SEED = RowHashes.mix(-1);
 
     private final Rules rules;
@@ -32,6 +34,7 @@ public final class RowShape {
     private final Map<String, Retyping> declared = new LinkedHashMap<>();
     private final List<String> names;
     private final List<String> compared;
+    private final List<String> probed;
     private final List<Measure> sums;
     private final List<String> labels;
     private final Optional<String> time;
@@ -56,6 +59,7 @@ public final class RowShape {
                 .distinct()
                 .filter(name -> !added.contains(name))
                 .toList();
+        this.probed = spread(compared, MAX_PROBED);
         this.sums = totals.measures().stream()
                 .filter(measure -> measure.summary() == Measure.Summary.SUM)
                 .toList();
@@ -104,6 +108,19 @@ public final class RowShape {
         return compared;
     }
 
+    /** A few of the compared columns. Rows that differ in these are not equal. */
+    List<String> probed() {
+        return probed;
+    }
+
+    /** At most so many columns, from the first on at equal distances. */
+    static List<String> spread(List<String> columns, int max) {
+        int count = Math.min(max, columns.size());
+        return IntStream.range(0, count)
+                .mapToObj(n -> columns.get(n * columns.size() / count))
+                .toList();
+    }
+
     CellType type(String column) {
         return retyping(column).type();
     }
@@ -137,11 +154,10 @@ public final class RowShape {
                 .isPresent();
     }
 
-    Block block(TypedBatch batch) {
+    /** The first so many of some rows of a batch. */
+    Block block(TypedBatch batch, int[] rows, int size) {
         return new Block(
-                batch.selected(),
-                declared.keySet(),
-                name -> Cells.of(type(name), batch.column(names.indexOf(name)), batch.selection(), batch.selected()));
+                size, declared.keySet(), name -> Cells.of(type(name), batch.column(names.indexOf(name)), rows, size));
     }
 
     Cells cells(Block block, String column) {

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  *
  * @param contract its SHA-256
  * @param months a month may be listed several times
+ * @param edges empty unless equal rows have equal times
  */
-public record RowSummary(String contract, List<Month> months, Optional<Keys> keys, Optional<Delivery> delivery) {
+public record RowSummary(String contract, List<Month> months, Optional<Keys> keys, Optional<Delivery> delivery, Optional<Edges> edges) {
     /** So many distinct values don't identify a delivery. */
     static final int MANY = 16;
 
@@ -58,13 +59,14 @@ public record RowSummary(String contract, List<Month> months, Optional<Keys> key
                 contract,
                 Stream.concat(months.stream(), other.months.stream()).toList(),
                 keys.flatMap(own -> other.keys.map(own::plus)),
-                delivery.flatMap(own -> other.delivery.map(own::plus)));
+                delivery.flatMap(own -> other.delivery.map(own::plus)),
+                edges.flatMap(own -> other.edges.map(own::plus)));
     }
 
     /** The same when validation has rejected the rows that repeat a key, in all splits of the file. */
     public RowSummary validated(DatasetContract by) {
         return keys.filter(own -> !own.distinct() && SummariseRows.isKeyValidated(new Rules(by)))
-                .map(own -> new RowSummary(contract, months, Optional.of(new Keys(own.bounds(), true)), delivery))
+                .map(own -> new RowSummary(contract, months, Optional.of(new Keys(own.bounds(), true)), delivery, edges))
                 .orElse(this);
     }
 

@@ -42,6 +42,7 @@ final class StoredBlocks {
     private final Recent<String, Map<String, List<Part>>> units;
     private final Recent<String, Map<String, List<Block>>> decoded;
     private final SelectedRows selected;
+    private final Recent<String, Edges> edges;
     /** The keys of the damage that is a missing block, and the parts that have one. Each attempt to read such a part takes seconds. */
     private final Set<String> lost = new HashSet<>();
 
@@ -52,6 +53,7 @@ final class StoredBlocks {
         this.hdfs = hdfs;
         this.shape = shape;
         this.units = new Recent<>(memory / 4);
+        this.edges = new Recent<>(memory / 16);
         this.decoded = new Recent<>(memory);
         this.selected = new SelectedRows(memory / 2);
     }
@@ -61,7 +63,17 @@ final class StoredBlocks {
         arriving.put(key, entry.parts(Part.Kind.CURATED));
         summary.filter(made -> made.contract().equals(shape.rules().contract().sha256())
                         && made.rows() == entry.rows().stored())
-                .ifPresent(made -> summaries.put(key, made));
+                .ifPresent(made -> {
+                    summaries.put(key, made);
+                    made.edges().filter(any -> !made.hasUndatedRows()).ifPresent(own -> edges.put(key, own, 0));
+                });
+    }
+
+    /** Whether the {@link Edges} of two recent generations show that they have no equal rows. */
+    boolean onlyMeet(Stored one, Stored other) {
+        return edges.get(one.file().key())
+                .flatMap(own -> edges.get(other.file().key()).map(own::onlyMeet))
+                .orElse(false);
     }
 
     /** The arriving entries are in the ledger now. Summaries with the bounds of keys stay, since each search needs them. */
@@ -80,6 +92,7 @@ final class StoredBlocks {
         arriving.remove(stored.file().key());
         summaries.remove(stored.file().key());
         decoded.clear();
+        edges.clear();
         selected.clear();
     }
 

@@ -2,7 +2,9 @@ package io.landfall.engine.history.rows;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.engine.history.Rules;
+import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.validation.TypedBatch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,12 +16,15 @@ public final class SummariseRows {
     private final RowShape shape;
     private final DatasetContract contract;
     private final MonthSums months;
+    private final boolean hasEdges;
+    private Optional<Edges> edges = Optional.empty();
     private Bounds keys = Bounds.NONE;
     private boolean keysAscend = true;
     private RowSummary.Delivery delivery = new RowSummary.Delivery(List.of(), Bounds.NONE);
 
     public SummariseRows(RowShape shape) {
         this.shape = shape;
+        this.hasEdges = shape.pairsShareTime(By.VALUES);
         this.contract = shape.rules().contract();
         this.months = new MonthSums(shape, shape.sums());
     }
@@ -27,8 +32,41 @@ public final class SummariseRows {
     /** Adds the selected rows of a batch. */
     public void add(TypedBatch batch) {
         if (batch.selected() > 0 && contract.sql().isEmpty()) {
-            add(shape.block(batch));
+            Block block = shape.block(batch, batch.selection(), batch.selected());
+            add(block);
+            if (hasEdges) {
+                addEdges(batch, shape.times(block));
+            }
         }
+    }
+
+    private void addEdges(TypedBatch batch, long[] times) {
+        long first = times[0];
+        long last = first;
+        for (long time : times) {
+            first = Math.min(first, time);
+            last = Math.max(last, time);
+        }
+        Edges own = new Edges(edge(batch, times, first), edge(batch, times, last));
+        edges = Optional.of(edges.map(earlier -> earlier.plus(own)).orElse(own));
+    }
+
+    private Edges.Edge edge(TypedBatch batch, long[] times, long time) {
+        if (edges.filter(known -> known.first().time() < time && time < known.last().time()).isPresent()) {
+            return new Edges.Edge(time, List.of());
+        }
+        int[] rows = new int[Edges.MAX_ROWS + 1];
+        int count = 0;
+        for (int n = 0; n < times.length && count < rows.length; n++) {
+            if (times[n] == time) {
+                rows[count++] = batch.selectedRow(n);
+            }
+        }
+        List<Integer> hashes = new ArrayList<>(count);
+        for (long hash : shape.hashes(shape.block(batch, rows, count), shape.probed()).high) {
+            hashes.add((int) hash);
+        }
+        return new Edges.Edge(time, hashes);
     }
 
     void add(Block block) {
@@ -79,6 +117,7 @@ public final class SummariseRows {
                 shape.rules().key().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new RowSummary.Keys(keys, keysAscend || keysAreChecked)),
-                contract.fileRules().delivery().isEmpty() ? Optional.empty() : Optional.of(delivery));
+                contract.fileRules().delivery().isEmpty() ? Optional.empty() : Optional.of(delivery),
+                edges);
     }
 }

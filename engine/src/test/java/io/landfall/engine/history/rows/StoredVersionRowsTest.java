@@ -37,6 +37,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.hadoop.hdfs.BlockMissingException;
@@ -67,6 +68,52 @@ class StoredVersionRowsTest {
                                         .map(total -> total.amount() + total.unit())
                                         .toList()))
                 .toList();
+    }
+
+    @Test
+    void filesThatMeetOnOneDayAreReadOnlyIfTheyShareARowOfIt() throws IOException {
+        Version first = data.add(PLAIN, "2,2026-03-02,EUR,1", "1,2026-03-01,EUR,1", "3,2026-03-02,EUR,1");
+        Version second = data.add(PLAIN, "4,2026-03-02,EUR,1", "5,2026-03-03,EUR,1", "6,2026-03-03,EUR,1");
+        Version third = data.add(PLAIN, "7,2026-03-04,EUR,1", "5,2026-03-03,EUR,1");
+        Files.delete(data.part(first));
+        StoredVersionRows rows = data.warm(PLAIN);
+
+        assertThat(rows.find(second, By.VALUES, data::any, Integer.MAX_VALUE))
+                .extracting(Shared::other)
+                .containsExactly(third.id());
+        assertThat(rows.isDamaged(first)).isFalse();
+    }
+
+    @Test
+    void findsARepeatAmongManyRowsOfTheDayOnWhichFilesMeetAndAmongUndatedRows() throws IOException {
+        Version crowded = data.add(
+                PLAIN, IntStream.range(0, 50).mapToObj(n -> n + ",2026-03-02,EUR,1").toArray(String[]::new));
+        Version late = data.add(PLAIN, "49,2026-03-02,EUR,1", "60,2026-03-03,EUR,1");
+        Version undated = data.add(PLAIN, "70,2026-04-01,EUR,1", "71,,EUR,1");
+        Version again = data.add(PLAIN, "72,2026-04-01,EUR,1", "71,,EUR,1");
+        StoredVersionRows rows = data.warm(PLAIN);
+
+        assertThat(rows.find(late, By.VALUES, data::any, Integer.MAX_VALUE))
+                .extracting(Shared::other)
+                .containsExactly(crowded.id());
+        assertThat(rows.find(again, By.VALUES, data::any, Integer.MAX_VALUE))
+                .extracting(Shared::other)
+                .containsExactly(undated.id());
+    }
+
+    @Test
+    void wideRowsAreEqualOnlyIfAllTheirColumnsAre() throws IOException {
+        String channels = IntStream.range(0, 40)
+                .mapToObj(n -> "      - {name: c" + n + ", logicalType: number}\n")
+                .collect(Collectors.joining());
+        DatasetContract wide = StoredDataset.read(
+                StoredDataset.yaml(INTEGER, DATE, DECIMAL).replace("customProperties:", channels + "customProperties:"));
+        Version first = data.add(wide, "1,2026-03-01,EUR,1", "2,2026-03-01,EUR,1");
+        Version alike = data.add(wide, "1,2026-03-01,EUR,7", "2,2026-03-01,EUR,1");
+        Version other = data.add(wide, "3,2026-03-01,EUR,1");
+
+        assertThat(data.cold(wide).compare(alike, first, By.VALUES).mine()).isEqualTo(RowSet.of(2));
+        assertThat(data.cold(wide).compare(other, first, By.VALUES).mine()).isEqualTo(RowSet.NONE);
     }
 
     @Test
