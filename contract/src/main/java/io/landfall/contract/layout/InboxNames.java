@@ -46,7 +46,12 @@ public final class InboxNames {
             return true;
         }
         String lower = name.toLowerCase(Locale.ROOT);
-        return OF_THE_SYSTEM.contains(lower) || UNFINISHED.stream().anyMatch(lower::endsWith);
+        for (String ending : UNFINISHED) { // each scan asks for each file
+            if (lower.endsWith(ending)) {
+                return true;
+            }
+        }
+        return OF_THE_SYSTEM.contains(lower);
     }
 
     /** The empty file that release 1.1 puts beside a sender's upload of this length. Later releases only remove it. */

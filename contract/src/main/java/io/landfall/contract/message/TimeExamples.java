@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Shows formats of dates and times by an example, since few people can read {@code yyyy-MM-dd}. */
 final class TimeExamples {
     private static final ZonedDateTime EXAMPLE = ZonedDateTime.of(2026, 1, 31, 14, 30, 0, 0, ZoneOffset.ofHours(3));
+    private static final Pattern DOTTED = Pattern.compile("^(\\d\\d)\\.(\\d\\d)\\.(\\d{4})");
     private static final Set<String> ISO = Set.of("yyyy-MM-dd", "yyyy-MM-dd'T'HH:mm:ss");
 
     /** Each rejected row needs an example, and a dataset has few formats. */
@@ -41,8 +43,7 @@ final class TimeExamples {
         if (rejected.length() != usual.length()) {
             return false;
         }
-        String iso = rejected.replaceFirst("^(\\d\\d)\\.(\\d\\d)\\.(\\d{4})", "$3-$2-$1")
-                .replace(' ', 'T');
+        String iso = DOTTED.matcher(rejected).replaceFirst("$3-$2-$1").replace(' ', 'T');
         return !iso.equals(rejected) && Notation.in(language.tag()).value(iso).equals(rejected);
     }
 

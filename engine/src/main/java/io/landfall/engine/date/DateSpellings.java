@@ -45,6 +45,9 @@ final class DateSpellings {
     private static final Pattern PART_OF_DATE = Pattern.compile("(?iu)(?<!\\d)" + YEAR + "(?!\\d)|" + MONTH);
     private static final Pattern BARE_YEAR = Pattern.compile("(?<![№#])(?<![№#] )" + YEAR + "(?!\\d)");
 
+    /** Each form has a year of four or two digits. Names without one, such as numbered files, need no search. */
+    private static final Pattern ANY_YEAR = Pattern.compile("(?:19|20)\\d\\d|\\d[-._/]\\d\\d(?!\\d)|\\d\\D{3,20}\\d\\d(?!\\d)");
+
     /** Within a group the leftmost match wins. A later group only sees what the earlier ones leave. */
     private static final List<List<Form>> FORMS = List.of(
             List.of(
@@ -85,6 +88,9 @@ final class DateSpellings {
         StringBuilder rest = new StringBuilder(text);
         List<DateInText> found = new ArrayList<>();
         for (List<Form> group : FORMS) {
+            if (!ANY_YEAR.matcher(rest).find()) {
+                break;
+            }
             for (Optional<DateInText> next = leftmost(group, rest); next.isPresent(); next = leftmost(group, rest)) {
                 DateInText date = withTime(next.get(), text);
                 found.add(date);

@@ -9,6 +9,7 @@ import io.landfall.format.text.EightBytes;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -154,15 +155,41 @@ abstract sealed class ColumnValidator {
         private final double minimum;
         private final double maximum;
 
+        /** By their scale. None if a null word looks like a number. */
+        private final FixedScaleParser[] runs;
+        private final boolean hasLimits;
+
+        /** The rows of the batch before this one are parsed. */
+        private int runEnd;
+
         DoubleValues(ColumnRules rules, FieldUnquoter fields, Column column, CsvDialect dialect) {
             super(rules, fields, dialect);
             this.number = new ShortNumberParser(dialect.decimalSeparator());
             this.minimum = column.minimum().map(BigDecimal::doubleValue).orElse(Double.NEGATIVE_INFINITY);
             this.maximum = column.maximum().map(BigDecimal::doubleValue).orElse(Double.POSITIVE_INFINITY);
+            this.hasLimits = column.minimum().isPresent() || column.maximum().isPresent();
+            this.runs = new FixedScaleParser[super.nullWords.isEmpty() ? FixedScaleParser.MAX_SCALE + 1 : 0];
+            Arrays.setAll(runs, scale -> new FixedScaleParser(dialect.decimalSeparator(), scale));
         }
 
         @Override
         int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
+            if (from >= runEnd || from == 0) {
+                double[] values = ((ColumnVector.Doubles) vector).values();
+                runEnd = number.scale() < runs.length
+                        ? runs[number.scale()].parse(batch.data(), batch.slices(column), from, batch.rows(), values)
+                        : from;
+            }
+            for (int row = from; hasLimits && row < runEnd; row++) {
+                double value = ((ColumnVector.Doubles) vector).value(row);
+                if ((value < minimum || value > maximum) && !broken.contains(row)) {
+                    return row;
+                }
+            }
+            return takeAnyScale(batch, column, runEnd, vector, broken);
+        }
+
+        private int takeAnyScale(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
             ColumnVector.Doubles target = (ColumnVector.Doubles) vector;
             byte[] data = batch.data();
             long[] slices = batch.slices(column);

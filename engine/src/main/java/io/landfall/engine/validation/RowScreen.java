@@ -40,6 +40,12 @@ public final class RowScreen {
     private static final int EDGE_BITS = 14;
     private static final int LAST_ROWS = 50;
     private static final int MAX_SHOWN = 200;
+    private static final boolean[] SIGNS = new boolean[1 << Byte.SIZE];
+
+    static {
+        Arrays.fill(SIGNS, 0, '0', true);
+        IntStream.of(':', '=', '_', 0xA0, 0xC2).forEach(sign -> SIGNS[sign] = true);
+    }
 
     private final List<Column> columns;
     private final Map<String, Column> byName = new HashMap<>();
@@ -50,6 +56,9 @@ public final class RowScreen {
     private final Set<String> mayHaveWords;
     private final int[] texts;
     private final int[] identifying;
+
+    /** The columns of texts, without those whose allowed values are all plain. */
+    private final int[] mayBeOdd;
 
     /** By hash: the first and the last bytes of the labels of totals. */
     private final boolean[] starts = new boolean[1 << EDGE_BITS];
@@ -77,6 +86,10 @@ public final class RowScreen {
                 .filter(index -> columns.get(index).type() instanceof ColumnType.Text)
                 .toArray();
         columns.forEach(column -> byName.put(column.name(), column));
+        this.mayBeOdd = IntStream.of(texts)
+                .filter(index -> columns.get(index).allowed().isEmpty()
+                        || columns.get(index).allowed().stream().anyMatch(value -> isOdd(value, columns.get(index), false)))
+                .toArray();
         for (String word : TotalLabel.words()) {
             String upper = word.toUpperCase(Locale.ROOT);
             for (String form : List.of(word, upper, upper.charAt(0) + word.substring(1))) {
@@ -113,7 +126,7 @@ public final class RowScreen {
                     || row.faults().size() > 1
                     || row.rule().equals("encoding")
                     || isReadable(row)
-                    || isRemark(row)
+                    || (isRemark(row) && !lacksOnlyNumbers(batch, row))
                     || mayBeCode(row)
                     || (isAtEdge
                             && row.rule().equals("type")
@@ -220,6 +233,22 @@ public final class RowScreen {
                 || TotalLabel.of(row.value()) != TotalLabel.NONE;
     }
 
+    /** A row that has its date and all of several identifying cells is data, however many numbers it lacks. */
+    private boolean lacksOnlyNumbers(SliceBatch batch, RejectedRow row) {
+        Column faulty = byName.get(row.column());
+        if (faulty == null || !SpelledValue.isNumber(faulty.type()) || identifying.length <= 2 || row.row() == lastRow) {
+            return false;
+        }
+        boolean[] present = batch.context().present();
+        int at = (int) (row.row() - batch.firstRow());
+        return delimiter.splitAsStream(row.raw()).allMatch(cell -> TotalLabel.of(cell) == TotalLabel.NONE)
+                && IntStream.of(identifying).allMatch(column -> present[column] && batch.length(column, at) > 1)
+                && IntStream.of(identifying)
+                        .mapToObj(columns::get)
+                        .anyMatch(column -> column.required()
+                                && (column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp));
+    }
+
     private boolean isLabelled(RejectedRow row) {
         return (row.rule().equals("type") && TotalLabel.of(row.value()) == TotalLabel.SURE)
                 || ((row.rule().equals("required")
@@ -254,6 +283,10 @@ public final class RowScreen {
                 .count();
         long naming =
                 IntStream.of(identifying).filter(column -> present[column]).count();
+        boolean mayLackName = IntStream.of(gaps).anyMatch(column -> !SpelledValue.isNumber(columns.get(column).type()));
+        if (!mayLackName && all - gaps.length > 2) {
+            return -1;
+        }
         for (int n = 0; gaps.length > 0 && n < typed.selected(); n++) {
             int missing = 0;
             int unnamed = 0;
@@ -296,7 +329,7 @@ public final class RowScreen {
 
     private int firstOddText(SliceBatch batch, TypedBatch typed, boolean onlyTotals, int[] rows) {
         byte[] data = batch.data();
-        for (int column : texts) {
+        for (int column : mayBeOdd) {
             long[] slices = batch.slices(column);
             boolean[] missing = typed.column(column).missing();
             int headerLength = texts.length == columns.size()
@@ -324,7 +357,7 @@ public final class RowScreen {
 
     /** Punctuation, and the bytes of a no-break space. */
     private static boolean isSign(byte b) {
-        return (b >= 0 && b < '0') || b == ':' || b == '=' || b == '_' || b == (byte) 0xA0 || b == (byte) 0xC2;
+        return SIGNS[b & 0xFF];
     }
 
     private boolean isOdd(String text, Column column, boolean onlyTotals) {

@@ -107,7 +107,7 @@ final class ShortNumberParser {
     }
 
     /** Combines eight digits, the first in the lowest byte, pairwise into one number. */
-    private static long value(long word) {
+    static long value(long word) {
         long ones = word & (0x0F * EightBytes.ONES);
         long twos = ((ones * (1 + (10 << 8))) >>> 8) & 0x00FF00FF00FF00FFL;
         long fours = ((twos * (1 + (100 << 16))) >>> 16) & 0x0000FFFF0000FFFFL;

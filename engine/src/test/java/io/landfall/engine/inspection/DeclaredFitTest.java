@@ -60,6 +60,30 @@ class DeclaredFitTest {
         assertThat(fits(rooms, "guest,room\nG1,31\nG2,attic\nG3,52\n")).isFalse();
     }
 
+    @Test
+    void aRejectedRowWithItsDateAndAllItsTextsIsNoRemark() throws IOException {
+        DatasetContract trips = ContractReader.read("trips", """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: trips
+                version: 1.0.0
+                status: active
+                schema:
+                  - name: rows
+                    properties:
+                      - {name: day, logicalType: date, required: true}
+                      - {name: van, logicalType: string}
+                      - {name: town, logicalType: string}
+                      - {name: km, logicalType: number, required: true}
+                      - {name: toll, logicalType: number}
+                """.getBytes(StandardCharsets.UTF_8));
+        String text = "day,van,town,km,toll\n2026-05-04,V1,Gap,7,1\nROW\n2026-05-06,V1,Apt,9,2\n";
+
+        assertThat(fits(trips, text.replace("ROW", "2026-05-05,V2,Pau,,"))).isTrue();
+        assertThat(fits(trips, text.replace("ROW", "2026-05-05,Total,Pau,,"))).isFalse();
+        assertThat(fits(trips, text.replace("ROW", "2026-05-05,,,,"))).isFalse();
+    }
+
     private static boolean fits(String text) throws IOException {
         return fits(KILN, text);
     }

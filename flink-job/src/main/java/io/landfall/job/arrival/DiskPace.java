@@ -27,17 +27,25 @@ final class DiskPace implements ScanPace {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
     private static final Duration RETRY = Duration.ofHours(1);
 
+    /** Scans of so many entries take much of a processor, so such an inbox is watched as soon as its files are judged. */
+    private static final int MANY_ENTRIES = 2_000;
+
     private final Path root;
+    private final Duration settle;
     private final Duration activeTime;
     private final InstantSource timer;
     private volatile @Nullable WatchService watcher;
     private Instant nextWatch;
     private Instant nextScan = Instant.MIN;
+    private Instant settledAt = Instant.MIN;
+    private Instant retryAt = Instant.MIN;
+    private long entries;
     private long sum;
     private long sumBefore;
 
     DiskPace(Path root, Duration settle, InstantSource timer) {
         this.root = root;
+        this.settle = settle;
         this.activeTime = settle.plus(QUIET);
         this.timer = timer;
         this.nextWatch = timer.instant().plus(activeTime);
@@ -52,10 +60,11 @@ final class DiskPace implements ScanPace {
         if (watcher != null && now.isBefore(nextScan)) {
             return Extent.NOTHING;
         }
-        if (watcher == null && now.isAfter(nextWatch)) {
+        if (watcher == null && now.isAfter(entries < MANY_ENTRIES ? nextWatch : retryAt)) {
             watch();
         }
-        nextScan = now.plus(MAX_PAUSE);
+        nextScan = now.isBefore(settledAt) ? settledAt : now.plus(MAX_PAUSE);
+        entries = 0;
         sumBefore = sum;
         sum = 0;
         return Extent.ALL;
@@ -68,7 +77,7 @@ final class DiskPace implements ScanPace {
 
     private void watch() {
         if (!WATCHABLE.contains(CloudFolder.fileSystemOf(root))) {
-            nextWatch = timer.instant().plus(RETRY);
+            postpone();
             return;
         }
         try {
@@ -84,7 +93,9 @@ final class DiskPace implements ScanPace {
         if (open != null) {
             register(folder.isEmpty() ? root : FileNameCodec.path(root, folder), open); // first, to miss no change
         }
-        sum += FileKey.mix(ListingDigest.list(inbox, folder, visitor).hashCode());
+        ListingDigest.Sums listed = ListingDigest.list(inbox, folder, visitor);
+        entries += listed.entries();
+        sum += FileKey.mix(listed.hashCode());
         return true;
     }
 
@@ -106,7 +117,12 @@ final class DiskPace implements ScanPace {
     private void giveUp(String reason) {
         LOG.info("the inbox can't be watched, so it is scanned also while it is quiet: {}", reason);
         close();
-        nextWatch = timer.instant().plus(RETRY);
+        postpone();
+    }
+
+    private void postpone() {
+        retryAt = timer.instant().plus(RETRY);
+        nextWatch = retryAt;
     }
 
     @Override
@@ -117,6 +133,7 @@ final class DiskPace implements ScanPace {
     @Override
     public void reset() {
         close();
+        settledAt = timer.instant().plus(settle);
         nextWatch = timer.instant().plus(activeTime);
     }
 

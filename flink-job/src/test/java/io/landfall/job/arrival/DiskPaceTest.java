@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +19,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DiskPaceTest {
     @TempDir
     Path root;
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLargeInboxRestsAsSoonAsItsFilesHaveSettled() throws IOException {
+        Path sales = Files.createDirectory(root.resolve("sales"));
+        for (int n = 0; n < 2_000; n++) {
+            Files.writeString(sales.resolve(n + ".csv"), "1");
+        }
+        List<ScanPace> pace = new ArrayList<>();
+        InboxWatchDriver watch = new InboxWatchDriver(new MountedInbox(root, ""), FolderRulesBuilder.of("sales", "**.csv"))
+                .paced(clock -> {
+                    pace.add(new DiskPace(root, Duration.ofSeconds(10), clock));
+                    return pace.get(0);
+                });
+
+        assertThat(watch.names(0)).isEmpty();
+        assertThat(watch.names(5)).isEmpty();
+        assertThat(watch.names(10)).hasSize(2_000);
+        assertThat(watch.names(11)).isEmpty();
+        assertThat(pace.get(0).begin()).isEqualTo(ScanPace.Extent.NOTHING);
+        watch.close();
+    }
 
     /** The clock stands still meanwhile, so only the kernel's report can end the rest. */
     @ParameterizedTest

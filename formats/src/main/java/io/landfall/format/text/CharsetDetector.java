@@ -37,6 +37,12 @@ final class CharsetDetector {
     private long seen;
     private boolean whole;
 
+    /** The sample as a string, which the JDK searches with vector instructions. */
+    private String searched = "";
+
+    /** Its last byte outside of ASCII, often in the header. No word with such a byte begins later. */
+    private int lastHigh;
+
     void add(byte[] bytes, int length) {
         boolean high = false;
         for (int i = 0; i < length; i++) {
@@ -251,18 +257,15 @@ final class CharsetDetector {
     }
 
     private boolean occurs(byte[] word) {
-        byte[] text = sample.array();
-        int last = sample.length() - word.length;
-        for (int i = 0; i <= last; i++) {
-            int same = 0;
-            while (same < word.length && text[i + same] == word[same]) {
-                same++;
-            }
-            if (same == word.length) {
-                return true;
+        if (searched.length() != sample.length()) {
+            searched = new String(sample.array(), 0, sample.length(), StandardCharsets.ISO_8859_1);
+            lastHigh = searched.length() - 1;
+            while (lastHigh > 0 && searched.charAt(lastHigh) <= 0x7F) {
+                lastHigh--;
             }
         }
-        return false;
+        return searched.substring(0, Math.min(searched.length(), lastHigh + word.length))
+                .contains(new String(word, StandardCharsets.ISO_8859_1));
     }
 
     private static UnreadableFileException unsure(List<String> possible) {

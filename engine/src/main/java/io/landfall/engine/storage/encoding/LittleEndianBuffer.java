@@ -8,6 +8,8 @@ import org.apache.parquet.bytes.BytesInput;
 
 /** A growing byte buffer in Parquet's byte order, little endian. */
 final class LittleEndianBuffer {
+    static final int MAX_GROUP_WIDTH = 15;
+
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -64,6 +66,24 @@ final class LittleEndianBuffer {
 
     void put(LittleEndianBuffer source) {
         put(source.bytes, 0, source.used);
+    }
+
+    /** Bit-packs whole groups of eight values of at most {@link #MAX_GROUP_WIDTH} bits. */
+    void putGroups(int[] values, int from, int groups, int width) {
+        reserve(groups * width + 2 * Long.BYTES);
+        byte[] target = bytes;
+        int start = used;
+        for (int group = 0; group < groups; group++) {
+            long low = four(values, from + Byte.SIZE * group, width);
+            long high = four(values, from + Byte.SIZE * group + 4, width);
+            LONGS.set(target, start + group * width, low | (high << (4 * width)));
+            LONGS.set(target, start + group * width + Long.BYTES, high >>> (Long.SIZE - 4 * width));
+        }
+        used += groups * width;
+    }
+
+    private static long four(int[] values, int at, int width) {
+        return (values[at] | (values[at + 1] << width)) | ((long) (values[at + 2] | (values[at + 3] << width)) << (2 * width));
     }
 
     /** Writes an unsigned integer as a varint. */

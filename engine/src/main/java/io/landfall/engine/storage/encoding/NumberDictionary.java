@@ -13,13 +13,10 @@ final class NumberDictionary {
     private long[] numbers = new long[256];
     private int size;
 
-    /**
-     * Slots of the hash table: a value, followed by its id plus one; 0 marks a free slot. Interleaved, so that both are
-     * in one cache line.
-     */
-    private long[] table = new long[1_024];
+    /** Slots of the hash table: an id plus one, or 0. Most are free, since each collision costs a mispredicted branch. */
+    private int[] table = new int[2_048];
 
-    private int shift = Long.SIZE - 9;
+    private int shift = Long.SIZE - 11;
 
     /** Creates a dictionary with a maximum number of values. */
     NumberDictionary(int limit) {
@@ -60,39 +57,40 @@ final class NumberDictionary {
     }
 
     private boolean ids(long[] values, int from, int to, int[] ids) {
-        long[] places = table;
-        int mask = places.length - 2;
-        int down = shift;
-        for (int n = from; n < to; n++) {
-            long value = values[n];
-            int place = place(value, down);
-            long id = places[place + 1];
-            while (id != 0 && places[place] != value) {
-                place = (place + 2) & mask;
-                id = places[place + 1];
+        for (int n = known(values, from, to, ids); n < to; n = known(values, n + 1, to, ids)) {
+            int place = place(values[n], shift);
+            while (table[place] != 0 && numbers[table[place] - 1] != values[n]) {
+                place = (place + 1) & (table.length - 1);
             }
-            if (id == 0) {
-                if (!add(value, place)) {
-                    return false;
-                }
-                places = table;
-                mask = places.length - 2;
-                down = shift;
-                id = size;
+            ids[n] = table[place] == 0 ? size : table[place] - 1;
+            if (table[place] == 0 && !add(values[n], place)) {
+                return false;
             }
-            ids[n] = (int) id - 1;
         }
         return true;
     }
 
+    /** Takes values for as long as they are at their ideal slots, in a loop without calls. Returns the index of the next one. */
+    private int known(long[] values, int from, int to, int[] ids) {
+        for (int n = from; n < to; n++) {
+            long value = values[n];
+            int id = table[place(value, shift)] - 1;
+            if (id < 0 || numbers[id] != value) {
+                return n;
+            }
+            ids[n] = id;
+        }
+        return to;
+    }
+
     private static int place(long number, int down) {
         long mixed = (number ^ (number >>> 32)) * 0x9E3779B97F4A7C15L;
-        return (int) (mixed >>> down) << 1;
+        return (int) (mixed >>> down);
     }
 
     /** Adds a value at its slot, unless the dictionary is full or the slot is too far from the ideal one. */
     private boolean add(long number, int place) {
-        int away = ((place - place(number, shift)) & (table.length - 2)) >> 1;
+        int away = (place - place(number, shift)) & (table.length - 1);
         if (size == limit || away > LONGEST_SEARCH) {
             return false;
         }
@@ -101,8 +99,7 @@ final class NumberDictionary {
         }
         numbers[size] = number;
         size++;
-        table[place] = number;
-        table[place + 1] = size;
+        table[place] = size;
         if (size * 4 > table.length) {
             grow();
         }
@@ -111,15 +108,14 @@ final class NumberDictionary {
 
     private void grow() {
         int length = table.length * 2;
-        table = new long[length];
+        table = new int[length];
         shift--;
         for (int id = 0; id < size; id++) {
             int place = place(numbers[id], shift);
-            while (table[place + 1] != 0) {
-                place = (place + 2) & (length - 2);
+            while (table[place] != 0) {
+                place = (place + 1) & (length - 1);
             }
-            table[place] = numbers[id];
-            table[place + 1] = id + 1L;
+            table[place] = id + 1;
         }
     }
 }

@@ -24,7 +24,9 @@ final class RunLengthEncoder {
         int i = 0;
         int packedFrom = 0;
         while (i < count) {
-            int run = run(values, i, count);
+            // One comparison rules out most runs; counting short ones would be mispredicted.
+            int last = Math.min(count, i + SHORTEST_RUN) - 1;
+            int run = ((values[i] ^ values[last]) | (values[i] ^ values[(i + last) >>> 1])) == 0 ? run(values, i, count) : 0;
             if (run >= SHORTEST_RUN || (run == count - i && packedFrom == i)) {
                 pack(values, packedFrom, i, width, out);
                 encodeRun(values[i], run, width, out);
@@ -61,10 +63,11 @@ final class RunLengthEncoder {
         }
         int groups = (to - from + GROUP - 1) / GROUP;
         out.putVarInt(((long) groups << 1) | 1);
-        out.reserve(groups * width + Integer.BYTES);
+        int whole = width <= LittleEndianBuffer.MAX_GROUP_WIDTH ? (to - from) / GROUP : 0;
+        out.putGroups(values, from, whole, width);
         long pending = 0;
         int bits = 0;
-        for (int i = from; i < to; i++) {
+        for (int i = from + whole * GROUP; i < to; i++) {
             pending |= (long) values[i] << bits;
             bits += width;
             if (bits >= Integer.SIZE) {

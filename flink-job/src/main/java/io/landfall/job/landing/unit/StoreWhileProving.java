@@ -43,7 +43,9 @@ final class StoreWhileProving implements AutoCloseable {
 
     private static final long HEAP_PER_UNIT = 256L << 20;
     static final int MAX_UNITS = (int) Math.min(64, Runtime.getRuntime().maxMemory() / HEAP_PER_UNIT);
-    private static final Semaphore UNITS = new Semaphore(MAX_UNITS);
+
+    /** {@link LandUnit} limits the units of many. */
+    private static final Semaphore SINGLE_FILES = new Semaphore(MAX_UNITS);
     private static final int THREADS = 4;
 
     private final Hdfs hdfs;
@@ -73,7 +75,7 @@ final class StoreWhileProving implements AutoCloseable {
                 && LayoutProof.canUseStoredRows(contract)
                 && StoredAtLanding.hasRoom()
                 && !hdfs.exists(Layout.pause(claim.about()))
-                && UNITS.tryAcquire();
+                && (claim.unit().isOfMany() ? MAX_UNITS > 1 : SINGLE_FILES.tryAcquire());
         this.proofs = isActive ? OpenProofs.postponed() : OpenProofs.NONE;
     }
 
@@ -196,8 +198,8 @@ final class StoreWhileProving implements AutoCloseable {
         try {
             splits.forEach(ProvingSplit::close);
         } finally {
-            if (isActive) {
-                UNITS.release();
+            if (isActive && !claim.unit().isOfMany()) {
+                SINGLE_FILES.release();
             }
         }
     }

@@ -1,0 +1,54 @@
+package io.landfall.engine.validation;
+
+import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.format.text.EightBytes;
+
+/**
+ * Parses a run of short numbers with equally many decimal places, as instruments and databases write them. The separator is then at
+ * the same place in the last eight bytes of each, so that constant masks check and remove it.
+ */
+final class FixedScaleParser {
+    static final int MAX_SCALE = 6;
+
+    private static final long HIGHEST_BITS = 0x80 * EightBytes.ONES;
+
+    private final long expected;
+
+    /** Added to the difference from {@link #expected}, it sets the highest bit of each wrong byte. */
+    private final long room;
+
+    private final long integerPart;
+    private final int minLength;
+    private final double[] signedDivisors;
+
+    FixedScaleParser(char separator, int scale) {
+        long place = scale == 0 ? 0 : 1L << (Long.SIZE - Byte.SIZE * (scale + 1));
+        this.expected = '0' * (EightBytes.ONES - place) + separator * place;
+        this.room = 0x76 * (EightBytes.ONES - place) + 0x7F * place;
+        this.integerPart = scale == 0 ? 0 : place - 1;
+        this.minLength = scale == 0 ? 1 : scale + 2;
+        this.signedDivisors = new double[] {Math.pow(10, scale), -Math.pow(10, scale)};
+    }
+
+    /** Parses the fields of some rows, and returns the first row that has another notation. */
+    int parse(byte[] data, long[] slices, int from, int to, double[] values) {
+        for (int row = from; row < to; row++) {
+            long slice = slices[row];
+            int start = SliceBatch.start(slice);
+            int length = (int) slice; // negative if it is escaped
+            int word = start + length - Long.BYTES;
+            if (length <= 0 || word < 0 || word > data.length - Long.BYTES) {
+                return row;
+            }
+            int sign = (((data[start] & 0xFF) ^ '-') - 1) >>> 31;
+            length -= sign;
+            long digits = (EightBytes.at(data, word) ^ expected) & (-1L << (-length * Byte.SIZE));
+            if (((length - minLength) | (Long.BYTES - length)) < 0 || (((digits + room) | digits) & HIGHEST_BITS) != 0) {
+                return row;
+            }
+            // The separator is 0 now, and the digits before it move into its place.
+            values[row] = (int) ShortNumberParser.value(digits + 0xFF * (digits & integerPart)) / signedDivisors[sign];
+        }
+        return to;
+    }
+}
