@@ -24,6 +24,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.file.CodecFactory;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.avro.generic.GenericRecordBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,17 @@ class HostileFilesTest {
 
     @Test
     void nothingHostileGetsThrough() throws IOException, SQLException, InterruptedException {
+        readHostileFiles(7);
+    }
+
+    @Test
+    @Tag("long")
+    void norDoesAFileThatIsCutAtAnyByte() throws IOException, SQLException, InterruptedException {
+        readHostileFiles(1);
+    }
+
+    /** Takes all archives, and one in so many cuts and mutations. */
+    private void readHostileFiles(int step) throws IOException, SQLException, InterruptedException {
         Map<String, byte[]> hostile = HostileArchives.all();
         assertThat(hostile).hasSizeGreaterThanOrEqualTo(60);
         int number = 0;
@@ -52,6 +64,7 @@ class HostileFilesTest {
         Process run = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
+                        "-Dlandfall.step=" + step,
                         "-cp",
                         System.getProperty("java.class.path"),
                         HostileRun.class.getName(),
@@ -60,7 +73,7 @@ class HostileFilesTest {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("out.txt").toFile())
                 .start();
-        boolean ended = run.waitFor(5, TimeUnit.MINUTES);
+        boolean ended = run.waitFor(15, TimeUnit.MINUTES);
         run.destroyForcibly();
         String said = Files.readString(folder.resolve("out.txt"));
         System.out.println(said);

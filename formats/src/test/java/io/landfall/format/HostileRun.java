@@ -23,10 +23,11 @@ import java.util.stream.Stream;
 
 /**
  * Reads hostile files in a separate JVM with limited memory. Each file must be read or rejected with an
- * {@link UnreadableFileException} within one second of CPU time.
+ * {@link UnreadableFileException} within five seconds of CPU time.
  */
 final class HostileRun {
     private static final int MUTATIONS = Integer.getInteger("landfall.mutations", 400);
+    private static final int STEP = Integer.getInteger("landfall.step", 1);
     private static final long MOST_CPU_NANOS = 5_000_000_000L;
 
     private int read;
@@ -78,12 +79,12 @@ final class HostileRun {
             failed++;
             System.out.println(name + " is good, and was refused: " + whole);
         }
-        for (int length = 0; length < good.length; length++) {
+        for (int length = 0; length < good.length; length += STEP) {
             byte[] cut = Arrays.copyOf(good, length);
             measured(name + " cut at " + length, () -> records(contract, cut));
         }
         Random random = new Random(seed);
-        for (int i = 0; i < MUTATIONS; i++) {
+        for (int i = 0; i < MUTATIONS / STEP; i++) {
             byte[] mutated = mutated(good, random);
             measured(name + " mutation " + i, () -> records(contract, mutated));
         }

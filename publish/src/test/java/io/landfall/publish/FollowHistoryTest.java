@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,8 +78,19 @@ class FollowHistoryTest extends ChangesFixture {
     @ParameterizedTest
     @ValueSource(strings = {"", ", month: day", ", month: day, sameKey: reject"})
     void holdsTheRowsThatCountAfterAnyChangesAndCrashes(String rules) throws Exception {
+        followRandomChanges(rules, 10);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", month: day", ", month: day, sameKey: reject"})
+    void holdsThemInALongerHistory(String rules) throws Exception {
+        followRandomChanges(rules, 24);
+    }
+
+    private void followRandomChanges(String rules, int steps) throws Exception {
         publish(1, "{files: [csv]" + rules + "}");
-        for (int step = 0; step < 24; step++) {
+        for (int step = 0; step < steps; step++) {
             for (int changes = step % 2; changes >= 0; changes--) {
                 changeAtRandom();
             }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,18 @@ class RandomHistoriesTest {
 
     @Test
     void countsTheRowsOfTheModel(@TempDir Path folder) throws Exception {
+        play(folder, 200);
+    }
+
+    @Test
+    @Tag("long")
+    void countsThemInManyMoreHistories(@TempDir Path folder) throws Exception {
+        play(folder, 1_000);
+    }
+
+    /** Goes on after the minimum until each answer was given. */
+    private static void play(Path folder, int minimum) throws Exception {
+        Set<Doubt.Answer> answers = EnumSet.complementOf(EnumSet.of(Doubt.Answer.KEEP));
         List<String> failures = new ArrayList<>();
         Set<Doubt.Answer> given = new HashSet<>();
         StoredTables tables = new StoredTables(folder);
@@ -45,6 +58,9 @@ class RandomHistoriesTest {
         for (int seed = first;
                 seed < first + Integer.getInteger("histories", 1_000) && failures.size() < MAX_FAILURES;
                 seed++) {
+            if (seed >= first + Integer.getInteger("histories", minimum) && given.containsAll(answers)) {
+                break;
+            }
             RandomHistory history = new RandomHistory(tables, seed);
             Throwable failure = catchThrowable(history::play);
             given.addAll(history.given);
@@ -55,7 +71,7 @@ class RandomHistoriesTest {
         }
         assertThat(failures).isEmpty();
         if (System.getProperty("histories") == null) {
-            assertThat(given).hasSameElementsAs(EnumSet.complementOf(EnumSet.of(Doubt.Answer.KEEP)));
+            assertThat(given).hasSameElementsAs(answers);
         }
     }
 }

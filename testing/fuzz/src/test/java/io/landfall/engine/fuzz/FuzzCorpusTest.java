@@ -10,17 +10,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The fuzzer's seeds, what it found once, and some thousand damaged copies of them: see docs/development/fuzzing.md. */
+/** The fuzzer's seeds, what it found once, and damaged copies of them: see docs/development/fuzzing.md. */
 class FuzzCorpusTest {
     private static final Path CORPORA = Path.of("src/test/resources/fuzz");
     private static final long SEED = 20260106;
-    private static final int DAMAGED = 200;
 
     @ParameterizedTest(name = "{0} {1}")
     @MethodSource("inputs")
@@ -41,9 +41,20 @@ class FuzzCorpusTest {
     @ParameterizedTest
     @EnumSource
     void takesWhateverBecomesOfThem(FuzzTarget target) throws Exception {
+        takeDamaged(target, Math.max(20, corpus(target).size()));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource
+    void takesManyMoreDamagedCopies(FuzzTarget target) throws Exception {
+        takeDamaged(target, 200);
+    }
+
+    private static void takeDamaged(FuzzTarget target, int copies) throws IOException {
         Random random = new Random(SEED);
         List<Path> corpus = corpus(target);
-        for (int round = 0; round < DAMAGED; round++) {
+        for (int round = 0; round < copies; round++) {
             byte[] input = Files.readAllBytes(corpus.get(round % corpus.size()));
             byte[] damaged = damaged(input, random);
             try {
