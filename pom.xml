@@ -42,7 +42,8 @@
     <surefire.jvm.options />
     <!-- Most work of tests, and of the processes that they start, is their own start (decision 046). Only Linux knows huge pages. -->
     <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dlandfall.archives.skip=true</test.process.options>
-    <test.jit.options>${test.process.options} -XX:+UseParallelGC</test.jit.options>
+    <!-- Without nodelay, each reply of a stub waits 40 ms for an ACK. Java reads it once, at the first server. -->
+    <test.jit.options>${test.process.options} -XX:+UseParallelGC -Dsun.net.httpserver.nodelay=true</test.jit.options>
     <!-- Tests with this tag only run with -Plong. -->
     <excludedGroups>long</excludedGroups>
     <!-- A module sets it to false to get its runtime libraries in target/lib. -->
