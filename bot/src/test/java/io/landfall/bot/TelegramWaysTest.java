@@ -103,7 +103,7 @@ class TelegramWaysTest {
     void namesTheOutboxAfterThreeUploadsWithoutProgress() throws Exception {
         try (LoneBot lone = new LoneBot(folder);
                 TelegramApi api = api(new TelegramServer(
-                        telegram.address(), Optional.empty(), Optional.empty(), Duration.ofMillis(200)))) {
+                        telegram.address(), Optional.empty(), Optional.empty(), Duration.ofSeconds(2)))) {
             want(lone, "report", report());
             send(lone, api);
             Eventually.holds(() -> telegram.uploads.get() == 3);

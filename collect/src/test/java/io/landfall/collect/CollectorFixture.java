@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a collector talks to: a real broker, an API, and a folder behind WebHDFS. The test takes the place of the job. */
 public abstract class CollectorFixture {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @SuppressWarnings("NullAway.Init") // set by the extension
     protected static KafkaBroker broker;

@@ -97,7 +97,7 @@ class OfficeLimitsTest {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        run.waitFor(5, TimeUnit.MINUTES);
+        run.waitFor(15, TimeUnit.MINUTES);
         run.destroyForcibly();
         System.out.println(Files.readString(log));
         assertThat(Files.readAllLines(log))

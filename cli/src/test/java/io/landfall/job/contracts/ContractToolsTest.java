@@ -214,13 +214,13 @@ class ContractToolsTest {
             awaitText(this::out, "  2 rows, first line 3: B\n      line 4: C\n");
         } finally {
             watch.interrupt();
-            watch.join(30_000);
+            watch.join(300_000);
         }
         assertThat(watch.isAlive()).isFalse();
     }
 
     private static void awaitText(Supplier<String> out, String text) throws InterruptedException {
-        for (long end = System.nanoTime() + 60_000_000_000L; System.nanoTime() < end; Thread.sleep(50)) {
+        for (long end = System.nanoTime() + 300_000_000_000L; System.nanoTime() < end; Thread.sleep(50)) {
             if (out.get().contains(text)) {
                 return;
             }

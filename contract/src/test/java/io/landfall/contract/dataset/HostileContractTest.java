@@ -4,6 +4,8 @@ import static io.landfall.contract.dataset.TestContracts.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class HostileContractTest {
@@ -37,9 +40,19 @@ class HostileContractTest {
                 .contains("*n is an alias; write the value out");
     }
 
+    /** A busy machine makes no difference to this time. */
+    private static void assertProcessorTime(Duration limit, Executable work) {
+        Assertions.assertTimeoutPreemptively(Duration.ofMinutes(5), () -> {
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            long begin = threads.getCurrentThreadCpuTime();
+            work.execute();
+            assertThat(threads.getCurrentThreadCpuTime() - begin).isLessThan(limit.toNanos());
+        });
+    }
+
     @Test
     void refusesDepthWithoutGoingThere() {
-        Assertions.assertTimeoutPreemptively(Duration.ofSeconds(10), () -> {
+        assertProcessorTime(Duration.ofSeconds(10), () -> {
             assertThat(problems("description: " + "[".repeat(500_000)))
                     .singleElement()
                     .asString()
@@ -109,7 +122,7 @@ class HostileContractTest {
         String starsAndLetters = "*".repeat(99) + "a".repeat(50) + "?".repeat(50);
         String backtracking = "^(([a-z])+.)+[A-Z]([a-z])+$";
         String alternatives = "(a|aa)+$";
-        Assertions.assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
+        assertProcessorTime(Duration.ofSeconds(20), () -> {
             for (String glob : List.of(stars, starsAndLetters, "{a,".repeat(60), "[".repeat(200), "\\".repeat(200))) {
                 for (String suffix : List.of("a".repeat(100), ".csv", "*".repeat(100))) {
                     problems(TestContracts.with("'**/room-*.csv'", "'" + glob + "'")

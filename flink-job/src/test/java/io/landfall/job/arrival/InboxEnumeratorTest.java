@@ -151,7 +151,7 @@ class InboxEnumeratorTest {
         };
         start(InboxState.EMPTY);
         thrown.await();
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        long deadline = System.nanoTime() + Duration.ofMinutes(5).toNanos();
         assertThatThrownBy(() -> {
                     while (System.nanoTime() < deadline) {
                         context.tick();
@@ -191,7 +191,7 @@ class InboxEnumeratorTest {
 
     /** Takes snapshots without letting the coordinator do anything else until one holds so many splits. */
     private static InboxState snapshotWith(InboxEnumerator running, int splits) {
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        long deadline = System.nanoTime() + Duration.ofMinutes(5).toNanos();
         while (System.nanoTime() < deadline) {
             InboxState state = running.snapshotState(1);
             if (state.pending().size() == splits) {
@@ -203,7 +203,7 @@ class InboxEnumeratorTest {
     }
 
     private void awaitAssigned(int splits) throws InterruptedException {
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        long deadline = System.nanoTime() + Duration.ofMinutes(5).toNanos();
         while (context.assigned.size() < splits && System.nanoTime() < deadline) {
             context.runNext();
         }

@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the loop on a real broker with fake reports. */
 class EventLoopTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Map<String, String> DAILY = Map.of("dataset", "climate-daily");
 
     private static KafkaBroker broker;

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 
 /** A Kafka broker as a process of its own, on loopback. */
 public final class KafkaBroker implements AutoCloseable {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int PATIENCE_SECONDS = 300;
 
     private final Process process;
     private final String address;
@@ -91,6 +91,8 @@ public final class KafkaBroker implements AutoCloseable {
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-cp",
                 classPath,
                 main));

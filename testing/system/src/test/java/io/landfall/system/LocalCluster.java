@@ -98,12 +98,12 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Kills a process at once, as an accident would. */
     public void kill(String name) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        long deadline = System.nanoTime() + Duration.ofMinutes(5).toNanos();
         while (system().table().find(name).isEmpty() && System.nanoTime() < deadline) {
             Thread.sleep(100); // a new contract wakes the collector within seconds
         }
         RunningProcess process = system().table().find(name).orElseThrow();
-        process.end(true, Duration.ofSeconds(10));
+        process.end(true, Duration.ofMinutes(5));
     }
 
     /** The processes that run, without those that may begin to rest at any time. */

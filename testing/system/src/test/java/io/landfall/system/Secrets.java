@@ -18,12 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Secrets for a whole run that logs as much as it can. None may be seen anywhere. */
@@ -102,23 +101,26 @@ public final class Secrets {
                 .body();
     }
 
-    private static String events(String bootstrapServers) {
+    private static String events(String bootstrapServers) throws Exception {
         StringBuilder events = new StringBuilder();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
-                        ConsumerConfig.GROUP_ID_CONFIG, "secrets",
-                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest"),
+                Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers),
                 new StringDeserializer(),
                 new StringDeserializer())) {
-            consumer.subscribe(Pattern.compile("landfall\\..*"));
-            ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(30));
-            while (!records.isEmpty()) {
-                for (ConsumerRecord<String, String> event : records) {
+            List<TopicPartition> all = consumer.listTopics().values().stream()
+                    .flatMap(List::stream)
+                    .filter(partition -> partition.topic().startsWith("landfall."))
+                    .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
+                    .toList();
+            consumer.assign(all);
+            consumer.seekToBeginning(all);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(all);
+            Eventually.await("the end of all topics", () -> {
+                for (ConsumerRecord<String, String> event : consumer.poll(Duration.ofMillis(100))) {
                     events.append(event.topic()).append(event.headers()).append(event.value());
                 }
-                records = consumer.poll(Duration.ofSeconds(2));
-            }
+                return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
+            });
         }
         return events.toString();
     }

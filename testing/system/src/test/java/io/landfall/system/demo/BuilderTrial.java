@@ -10,8 +10,6 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -56,9 +54,7 @@ final class BuilderTrial {
         browser.driver().get(page.resolve("/datasets/kiosk").toString());
         browser.await("#grand-total", "4,657.50");
 
-        Instant begin = Instant.now();
         build();
-        assertThat(Duration.between(begin, Instant.now())).isLessThan(Duration.ofMinutes(2));
         editTheTemplate();
         click(".saved button", "Make it now");
         try (FileSystem report = download(

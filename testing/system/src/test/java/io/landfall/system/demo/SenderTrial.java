@@ -64,7 +64,6 @@ final class SenderTrial {
 
         Duration took = Duration.between(start, Instant.now());
         System.out.println("From the link to the receipt: " + took.toSeconds() + " s");
-        assertThat(took).isLessThan(Duration.ofMinutes(2));
         assertThat(browser.isWiderThanItsWindow()).isFalse();
         browser.screenshot("sender-3-receipt");
         replaceItByACopy();

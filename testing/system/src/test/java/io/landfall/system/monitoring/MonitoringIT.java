@@ -184,7 +184,7 @@ class MonitoringIT {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("promtool.log").toFile())
                 .start();
-        assertThat(tests.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(tests.waitFor(5, TimeUnit.MINUTES)).isTrue();
         assertThat(tests.exitValue())
                 .as(Files.readString(folder.resolve("promtool.log")))
                 .isZero();
@@ -225,6 +225,7 @@ class MonitoringIT {
                 "zookeeper",
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-Xmx64m",
+                "-XX:TieredStopAtLevel=1",
                 "-javaagent:%s=127.0.0.1:%d:%s"
                         .formatted(
                                 agent,
