@@ -2,21 +2,25 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.deque.html.axecore.results.Results;
-import com.deque.html.axecore.selenium.AxeBuilder;
 import io.landfall.chat.Browser;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks that everyone can use the open page: axe-core finds nothing serious, and nothing is cut off. */
 public final class PageFit {
-    private static final Set<String> SERIOUS = Set.of("serious", "critical");
+    /** Describing each element that passes would take longer than the rules do. */
+    private static final String RUN_AXE = """
+            return axe.run({resultTypes: ['violations']}).then(({violations}) => violations
+                .filter((rule) => ['serious', 'critical'].includes(rule.impact))
+                .map((rule) => `${rule.id} ${rule.nodes.slice(0, 3).map((node) => node.html)}`));""";
 
     private PageFit() {}
 
@@ -39,30 +43,29 @@ public final class PageFit {
         return problems;
     }
 
-    @SuppressWarnings("deprecation")
     private static List<String> problems(Browser browser, boolean isPhone) throws IOException {
         // Scripts that follow the size of the window have run after the next frame.
         browser.driver().executeAsyncScript("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
-        // The pages have no frames. For frames, axe would open a window each time, and give it only a second to load.
-        Results axe = new AxeBuilder().setLegacyMode(true).analyze(browser.driver());
-        assertThat(axe.isErrored())
-                .as("axe-core failed: %s", axe.getErrorMessage())
-                .isFalse();
-        return Stream.concat(
-                        axe.getViolations().stream()
-                                .filter(rule -> SERIOUS.contains(rule.getImpact()))
-                                .map(rule -> rule.getId() + " "
-                                        + rule.getNodes().stream()
-                                                .map(node -> node.getHtml())
-                                                .limit(3)
-                                                .toList()),
-                        cutOff(browser, isPhone).stream())
+        return Stream.concat(violations(browser).stream(), cutOff(browser, isPhone).stream())
                 .toList();
     }
 
+    static List<String> violations(Browser browser) throws IOException {
+        if (Boolean.FALSE.equals(browser.driver().executeScript("return 'axe' in window"))) {
+            try (InputStream axe = Objects.requireNonNull(PageFit.class.getResourceAsStream("/axe.min.js"))) {
+                String source = new String(axe.readAllBytes(), StandardCharsets.UTF_8);
+                browser.driver().executeCdpCommand("Runtime.evaluate", Map.of("expression", source));
+            }
+        }
+        return texts(browser, RUN_AXE);
+    }
+
     static List<String> cutOff(Browser browser, boolean isPhone) throws IOException {
-        Object found =
-                browser.driver().executeScript(Files.readString(Path.of("src/test/resources/cut-off.js")), isPhone);
+        return texts(browser, Files.readString(Path.of("src/test/resources/cut-off.js")), isPhone);
+    }
+
+    private static List<String> texts(Browser browser, String script, Object... arguments) {
+        Object found = browser.driver().executeScript(script, arguments);
         return ((List<?>) Objects.requireNonNull(found))
                 .stream().map(String::valueOf).toList();
     }

@@ -283,6 +283,14 @@ final class PagesInTheBrowserTest {
     }
 
     @Test
+    void findsAButtonWithoutANameOnAPageThatWasCheckedBefore() throws Exception {
+        open("/login/code");
+        assertThat(PageFit.violations(browser)).isEmpty();
+        browser.driver().executeScript("document.querySelector('h1').after(document.createElement('button'))");
+        assertThat(PageFit.violations(browser)).contains("button-name <button></button>");
+    }
+
+    @Test
     void updatesAListWhileAFieldHasTheCursor() throws Exception {
         open("/reports");
         WebElement field = browser.await("[name=files]");
