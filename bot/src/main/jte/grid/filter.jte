@@ -1,5 +1,5 @@
-@import io.landfall.bot.grid.GridColumn
-@import io.landfall.bot.grid.GridView
+@import io.landfall.bot.rows.GridColumn
+@import io.landfall.bot.rows.GridView
 @import io.landfall.bot.selection.RowFilter.Operator
 @import io.landfall.bot.selection.RowSelection
 @import io.landfall.bot.selection.RowSelection.Key

@@ -1,6 +1,6 @@
-@import io.landfall.bot.grid.GridView
-@import io.landfall.bot.grid.RowDownloads
 @import io.landfall.bot.person.Person
+@import io.landfall.bot.rows.GridView
+@import io.landfall.bot.rows.RowDownloads
 @import io.landfall.bot.selection.RowSelection
 @import io.landfall.bot.selection.RowSelection.Key
 @import io.landfall.bot.text.Texts

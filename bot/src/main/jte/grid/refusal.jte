@@ -7,5 +7,5 @@
 @param String reason
 @template.layout(texts = texts, person = person, title = title, content = @`
   @template.dataset.tabs(texts = texts, dataset = dataset, title = title, current = "rows")
-  <p class="message warning" role="alert" data-etag="${io.landfall.bot.grid.GridPages.REFUSED}"><bdi>${reason}</bdi></p>
+  <p class="message warning" role="alert" data-etag="${io.landfall.bot.rows.GridPages.REFUSED}"><bdi>${reason}</bdi></p>
 `)

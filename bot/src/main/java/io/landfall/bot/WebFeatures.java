@@ -13,10 +13,10 @@ import io.landfall.bot.contracts.DatasetPages;
 import io.landfall.bot.contracts.MessagePages;
 import io.landfall.bot.deletion.DeletionPage;
 import io.landfall.bot.file.page.FilePages;
+import io.landfall.bot.file.page.SamplePages;
 import io.landfall.bot.form.BuilderPages;
 import io.landfall.bot.form.FormPages;
 import io.landfall.bot.formula.FormulaPages;
-import io.landfall.bot.grid.GridPages;
 import io.landfall.bot.history.HistoryPages;
 import io.landfall.bot.history.VersionActions;
 import io.landfall.bot.link.LinkActions;
@@ -29,10 +29,11 @@ import io.landfall.bot.overview.HomePage;
 import io.landfall.bot.overview.OverviewPages;
 import io.landfall.bot.period.PeriodPages;
 import io.landfall.bot.picture.PicturePages;
+import io.landfall.bot.question.QuestionPages;
+import io.landfall.bot.rejects.RejectPages;
 import io.landfall.bot.report.OutboxDocuments;
 import io.landfall.bot.report.ReportPages;
-import io.landfall.bot.rows.RejectPages;
-import io.landfall.bot.rows.SamplePages;
+import io.landfall.bot.rows.GridPages;
 import io.landfall.bot.sender.ContactPages;
 import io.landfall.bot.sender.DeliveryPage;
 import io.landfall.bot.sheet.SheetPages;
@@ -68,6 +69,7 @@ final class WebFeatures {
                 parts.webCommands,
                 Pages.language(),
                 this::addHome,
+                new QuestionPages(parts.database, parts.files, parts.questions, parts.datasets, parts.webCommands),
                 new SamplePages(parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
                 new RejectPages(parts.database, parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
                 new SheetPages(parts.database, parts.files, parts.hdfs, parts.inbox, parts.worker, parts.webCommands),

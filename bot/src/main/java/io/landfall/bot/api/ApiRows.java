@@ -2,7 +2,7 @@ package io.landfall.bot.api;
 
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
-import io.landfall.bot.grid.RowDownloads;
+import io.landfall.bot.rows.RowDownloads;
 import io.landfall.bot.selection.RowSelection;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebFeature;

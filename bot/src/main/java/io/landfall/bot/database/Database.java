@@ -1,5 +1,6 @@
 package io.landfall.bot.database;
 
+import io.landfall.bot.upgrade.LegacyTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

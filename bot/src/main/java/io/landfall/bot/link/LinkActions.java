@@ -6,7 +6,7 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.file.FileView;
 import io.landfall.bot.file.SenderFiles.OwnFile;
-import io.landfall.bot.rows.RejectPages;
+import io.landfall.bot.rejects.RejectPages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.answer.Choices;

@@ -5,7 +5,7 @@ import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.file.ShownState;
 import io.landfall.bot.file.TextColumns;
 import io.landfall.bot.receipt.Receipt;
-import io.landfall.bot.rows.RejectsView;
+import io.landfall.bot.rejects.RejectsView;
 import io.landfall.engine.preview.CorrectedRowsRequest;
 import java.time.Instant;
 import java.util.List;

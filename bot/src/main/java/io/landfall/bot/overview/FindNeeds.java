@@ -7,7 +7,7 @@ import io.landfall.bot.file.Attention;
 import io.landfall.bot.file.FileView;
 import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.file.ShownState;
-import io.landfall.bot.file.chat.OpenQuestions;
+import io.landfall.bot.question.OpenQuestions;
 import io.landfall.bot.schedule.MissingFiles;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.reading.Question;

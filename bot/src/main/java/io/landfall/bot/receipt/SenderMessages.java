@@ -22,7 +22,7 @@ public final class SenderMessages {
     }
 
     /** In the language that was chosen for the sender, or else that of their chat, or else that of the settings. */
-    Texts texts(Transaction transaction, Contact contact) {
+    public Texts texts(Transaction transaction, Contact contact) {
         return contact.language().isEmpty()
                 ? contact.telegram()
                         .map(chat -> messages.texts(transaction, chat))
@@ -30,13 +30,13 @@ public final class SenderMessages {
                 : Texts.in(contact.language());
     }
 
-    boolean reach(Contact contact) {
+    public boolean reach(Contact contact) {
         return contact.telegram().isPresent()
                 || (mails.areOn() && !contact.email().isEmpty());
     }
 
     /** A workbook is attached to the mail, and follows the text in the chat, where captions are short. */
-    void put(Transaction transaction, Contact contact, String subject, String html, Optional<Content.Table> workbook) {
+    public void put(Transaction transaction, Contact contact, String subject, String html, Optional<Content.Table> workbook) {
         if (!contact.email().isEmpty()) {
             mails.putTo(
                     transaction,

@@ -1,4 +1,4 @@
-/** What senders are sent: receipts for their files, and reminders of their deadlines. */
+/** The receipts that senders get for their files. */
 @NullMarked
 package io.landfall.bot.receipt;
 

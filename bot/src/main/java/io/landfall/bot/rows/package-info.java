@@ -1,4 +1,4 @@
-/** The pages that show rows: stored ones, and rejected ones to be corrected. */
+/** The page Rows: the rows of a dataset in a grid, with their totals and downloads. */
 @NullMarked
 package io.landfall.bot.rows;
 

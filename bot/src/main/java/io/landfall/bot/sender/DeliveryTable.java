@@ -3,7 +3,7 @@ package io.landfall.bot.sender;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
-import io.landfall.bot.receipt.Reminders;
+import io.landfall.bot.reminder.Reminders;
 import io.landfall.bot.schedule.DeliveryGrid;
 import io.landfall.bot.totals.SenderTotals;
 import io.landfall.contract.dataset.DatasetContract;

@@ -5,6 +5,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
+import io.landfall.deployer.probe.ProbeFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

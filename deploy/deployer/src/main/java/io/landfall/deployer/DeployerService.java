@@ -11,6 +11,8 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.flink.StartException;
+import io.landfall.deployer.upgrade.LegacyMigration;
+import io.landfall.deployer.upgrade.UpgradeGate;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -91,13 +93,13 @@ final class DeployerService {
 
     /** Runs the loop once. */
     void runOnce() throws IOException, InterruptedException, StartException {
-        if (migration.isPending(log.read())) {
+        if (migration.isPending(log.read().stream().map(step -> step.result().release()).toList())) {
             deploying = true;
             migration.advance(own.jar());
             Thread.sleep(MIGRATION_POLL.toMillis());
             return;
         }
-        if (log.last().filter(LegacyMigration::isLegacy).isPresent()) {
+        if (log.last().map(step -> step.result().release()).filter(LegacyMigration::isLegacy).isPresent()) {
             chooseOwnRelease(); // also if an admin chose a release of 0.1, or was replacing one
         }
         if (published < 0) {
@@ -172,7 +174,10 @@ final class DeployerService {
         try {
             Deployment step =
                     requests.read(event, verb.get(), command, last.get().result(), log.behind(0), clock.instant());
-            upgrade.check(step.wanted().release());
+            Optional<Message> refusal = upgrade.refusal(step.wanted().release());
+            if (refusal.isPresent()) {
+                throw new InvalidRequestException(refusal.get());
+            }
             log.add(step);
             LOG.info("{}", describe(step));
         } catch (InvalidRequestException e) {
@@ -220,7 +225,7 @@ final class DeployerService {
 
     private void publish() throws IOException, InterruptedException {
         for (Deployment step : log.behind(published)) {
-            if (!step.isOwnStart() && !LegacyMigration.isLegacy(step)) {
+            if (!step.isOwnStart() && !LegacyMigration.isLegacy(step.result().release())) {
                 publish(step);
             }
             published = step.number();

@@ -3,10 +3,10 @@ package io.landfall.engine.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.preset.NewProperties;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.internal.upgrade.dataset.NewProperties;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.draft.ContractDraft;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.internal.preset.NewProperties;
+import io.landfall.contract.internal.upgrade.dataset.NewProperties;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.draft.ContractDraft;
 import java.io.IOException;

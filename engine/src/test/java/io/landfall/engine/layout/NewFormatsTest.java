@@ -2,7 +2,7 @@ package io.landfall.engine.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.internal.preset.NewProperties;
+import io.landfall.contract.internal.upgrade.dataset.NewProperties;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

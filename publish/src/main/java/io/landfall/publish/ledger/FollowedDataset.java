@@ -12,6 +12,7 @@ import io.landfall.contract.ledger.Ledger;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.PublishedVersion;
 import io.landfall.publish.targets.Target;
+import io.landfall.publish.upgrade.LedgerKeys;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

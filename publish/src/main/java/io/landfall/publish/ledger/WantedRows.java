@@ -9,6 +9,7 @@ import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.publish.targets.PublishedVersion;
 import io.landfall.publish.targets.Target;
+import io.landfall.publish.upgrade.LedgerKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -11,6 +11,7 @@ import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.total.RowMasks;
 import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.ledger.SourceFile;
+import io.landfall.report.upgrade.LedgerKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

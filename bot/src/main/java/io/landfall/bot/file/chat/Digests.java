@@ -4,6 +4,7 @@ import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.DigestFiles;
+import io.landfall.bot.file.FileAddress;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.Chats;
 import io.landfall.bot.outgoing.OutgoingMessages;
@@ -118,7 +119,7 @@ public final class Digests {
                     last.key(),
                     single.file().key());
             for (long chatId : chatIds) {
-                String key = FileNotifier.messageKey(single.file(), chatId);
+                String key = FileAddress.messageKey(single.file(), chatId);
                 if (!messages.cancel(transaction, key)
                         && !messages.exists(transaction, messageKey(last.key(), chatId))) {
                     messages.rename(transaction, key, messageKey(last.key(), chatId));

@@ -6,11 +6,10 @@ import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileAddress;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingMessages;
-import io.landfall.contract.command.Argument;
-import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
@@ -52,14 +51,6 @@ public final class FileCommandButton implements ButtonAction {
         return new FileCommandButton(INCLUDE, Verb.INCLUDE, files, commands, messages);
     }
 
-    /** The job knows the id of a file only after it has taken the file. */
-    public static Request request(Verb verb, FileRef file) {
-        Request request = verb.with(Argument.DATASET, file.dataset());
-        return verb.required().contains(Argument.NAME)
-                ? request.with(Argument.NAME, file.name())
-                : request.with(Argument.FILE_ID, file.fileId());
-    }
-
     @Override
     public String word() {
         return word;
@@ -83,7 +74,7 @@ public final class FileCommandButton implements ButtonAction {
                 transaction,
                 asked.messageKey(),
                 press.chatId(),
-                commands.publish(transaction, asked, request(verb, file), command));
+                commands.publish(transaction, asked, FileAddress.request(verb, file), command));
         return "";
     }
 }

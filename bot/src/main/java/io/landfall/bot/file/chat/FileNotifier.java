@@ -3,6 +3,7 @@ package io.landfall.bot.file.chat;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.file.FileAddress;
 import io.landfall.bot.file.FileLists;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
@@ -11,6 +12,7 @@ import io.landfall.bot.outgoing.Chats;
 import io.landfall.bot.outgoing.Content;
 import io.landfall.bot.outgoing.MessageRequest;
 import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.question.OpenQuestions;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
@@ -75,11 +77,6 @@ public final class FileNotifier implements EventReaction {
         this.messages = messages;
         this.eraseAfter = eraseAfter;
         this.clock = clock;
-    }
-
-    /** Key of the message of a file in a chat. */
-    public static String messageKey(FileRef file, long chatId) {
-        return "file:" + file.key() + ":" + chatId;
     }
 
     @Override
@@ -177,7 +174,7 @@ public final class FileNotifier implements EventReaction {
     private Optional<FileState> shown(Transaction transaction, FileRef file, List<FileState> among) {
         List<Long> chatIds = chats.subscribed(transaction, clock.instant(), file.dataset());
         Map<String, FileState> byKey = new HashMap<>();
-        among.forEach(state -> chatIds.forEach(chatId -> byKey.put(messageKey(state.file(), chatId), state)));
+        among.forEach(state -> chatIds.forEach(chatId -> byKey.put(FileAddress.messageKey(state.file(), chatId), state)));
         byKey.keySet().retainAll(messages.live(transaction, List.copyOf(byKey.keySet())));
         return byKey.values().stream()
                 .max(Comparator.comparingInt(state -> state.file().generation()));
@@ -199,7 +196,7 @@ public final class FileNotifier implements EventReaction {
                     .filter(key -> !messages.exists(transaction, key))
                     .findFirst()
                     .ifPresent(key -> messages.put(
-                            transaction, new MessageRequest(key, chatId, text, Optional.of(messageKey(file, chatId)))));
+                            transaction, new MessageRequest(key, chatId, text, Optional.of(FileAddress.messageKey(file, chatId)))));
         }
     }
 
@@ -239,13 +236,13 @@ public final class FileNotifier implements EventReaction {
             takeOver(transaction, shown.get().file(), file);
             digests.change(transaction, file);
             for (long chatId : chats.subscribed(transaction, seen.get(), file.dataset())) {
-                messages.put(transaction, messageKey(file, chatId), chatId, text(transaction, state, chatId));
+                messages.put(transaction, FileAddress.messageKey(file, chatId), chatId, text(transaction, state, chatId));
             }
             alert(transaction, state);
         } else {
             digests.begin(transaction, file, seen.get()).ifPresent(delay -> {
                 for (long chatId : chats.subscribed(transaction, seen.get(), file.dataset())) {
-                    String key = messageKey(file, chatId);
+                    String key = FileAddress.messageKey(file, chatId);
                     messages.put(transaction, key, chatId, text(transaction, state, chatId));
                     messages.delay(transaction, key, delay);
                 }
@@ -284,7 +281,7 @@ public final class FileNotifier implements EventReaction {
     private void takeOver(Transaction transaction, FileRef earlier, FileRef file) {
         digests.takeOver(transaction, earlier, file);
         for (long chatId : chats.subscribed(transaction, clock.instant(), file.dataset())) {
-            messages.rename(transaction, messageKey(earlier, chatId), messageKey(file, chatId));
+            messages.rename(transaction, FileAddress.messageKey(earlier, chatId), FileAddress.messageKey(file, chatId));
         }
     }
 
@@ -292,7 +289,7 @@ public final class FileNotifier implements EventReaction {
         digests.change(transaction, state.file());
         for (long chatId :
                 chats.subscribed(transaction, clock.instant(), state.file().dataset())) {
-            String key = messageKey(state.file(), chatId);
+            String key = FileAddress.messageKey(state.file(), chatId);
             Texts texts = messages.texts(transaction, chatId);
             if (!messages.live(transaction, List.of(key)).isEmpty()) {
                 messages.put(transaction, key, chatId, text(transaction, state, chatId));

@@ -7,6 +7,8 @@ import io.landfall.bot.file.Verdict;
 import io.landfall.bot.file.WaitReason;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.question.AnswerButton;
+import io.landfall.bot.question.QuestionsCommand;
 import io.landfall.bot.receipt.OwnMessages;
 import io.landfall.bot.receipt.Receipt;
 import io.landfall.bot.text.HtmlText;

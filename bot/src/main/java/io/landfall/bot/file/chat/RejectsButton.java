@@ -7,6 +7,7 @@ import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.control.WorkbookOrders;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileAddress;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.Content;
@@ -81,7 +82,7 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
                 CorrectionName.of(file.dataset(), ".xlsx"),
                 WorkbookRequest.path(file, press.texts().language()),
                 press.texts().get("table.correct"));
-        Request request = FileCommandButton.request(Verb.REJECTS, file);
+        Request request = FileAddress.request(Verb.REJECTS, file);
         WorkbookRequest workbook = new WorkbookRequest(
                 file.dataset(), file.fileId(), Optional.empty(), press.texts().language());
         PendingCommand command = PendingCommand.ofTable(press.texts().get("asked.rejects", file.name()), table);

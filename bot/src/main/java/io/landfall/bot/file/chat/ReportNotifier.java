@@ -4,6 +4,7 @@ import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.file.FileAddress;
 import io.landfall.bot.mail.Mails;
 import io.landfall.bot.outgoing.Chats;
 import io.landfall.bot.outgoing.Content;
@@ -99,7 +100,7 @@ public final class ReportNotifier implements EventReaction {
             chatIds.addAll(chats.subscribed(transaction, happened, report.dataset()));
         }
         for (long chatId : chatIds) {
-            Optional<String> replyTo = report.file().map(file -> FileNotifier.messageKey(file, chatId));
+            Optional<String> replyTo = report.file().map(file -> FileAddress.messageKey(file, chatId));
             if (chosen.people().contains(chatId)) {
                 deliveries.bring(transaction, report, report.reportId(), chatId, replyTo);
             } else {

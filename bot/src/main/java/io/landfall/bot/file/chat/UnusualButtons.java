@@ -5,6 +5,7 @@ import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileAddress;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.Button;
@@ -75,7 +76,7 @@ public final class UnusualButtons implements ButtonAction {
             return commands.publish(
                     transaction,
                     press.asCommand(),
-                    FileCommandButton.request(Verb.WITHDRAW, file).with(Argument.REASON, texts.get("unusual.reason")),
+                    FileAddress.request(Verb.WITHDRAW, file).with(Argument.REASON, texts.get("unusual.reason")),
                     PendingCommand.of(words));
         }
         return new Content.Text(

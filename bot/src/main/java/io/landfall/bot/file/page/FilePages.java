@@ -2,23 +2,21 @@ package io.landfall.bot.file.page;
 
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
-import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.Attention;
 import io.landfall.bot.file.DigestFiles;
+import io.landfall.bot.file.FileAddress;
 import io.landfall.bot.file.FileGroup;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.file.FileView;
 import io.landfall.bot.file.ShownQuestion;
-import io.landfall.bot.file.chat.AnswerButton;
-import io.landfall.bot.file.chat.FileCommandButton;
 import io.landfall.bot.file.chat.FileText;
-import io.landfall.bot.file.chat.OpenQuestions;
 import io.landfall.bot.person.Person;
+import io.landfall.bot.question.OpenQuestions;
 import io.landfall.bot.report.Reports;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Pages;
@@ -89,7 +87,7 @@ public final class FilePages implements WebFeature {
                         "/files/{key}/" + verb.word(),
                         context -> commands.answerForm(
                                 context,
-                                FileCommandButton.request(verb, state(context).file())));
+                                FileAddress.request(verb, state(context).file())));
             }
         }
         routes.post(
@@ -98,14 +96,12 @@ public final class FilePages implements WebFeature {
                         context,
                         Verb.JOIN.with(Argument.NAME, state(context).file().name())));
         routes.post("/files/{key}/return", this::giveBack);
-        routes.get("/questions", this::openQuestions);
-        routes.post("/files/{key}/answer/{action}", this::answer);
     }
 
     private void giveBack(Context context) throws IOException, InterruptedException {
         FileRef file = state(context).file();
         Request request =
-                FileCommandButton.request(Verb.WITHDRAW, file).with(Argument.RETURN, (long) file.generation());
+                FileAddress.request(Verb.WITHDRAW, file).with(Argument.RETURN, (long) file.generation());
         commands.check(context, request);
         String comment = Objects.requireNonNullElse(context.formParam("comment"), "")
                 .replaceAll("\\s+", " ")
@@ -114,24 +110,6 @@ public final class FilePages implements WebFeature {
             throw new BadRequestResponse(Pages.texts(context).get("return.no-comment", Decision.Returned.MAX_LENGTH));
         }
         commands.answer(context, request.with(Argument.REASON, comment));
-    }
-
-    private void openQuestions(Context context) {
-        List<ShownQuestion> open =
-                database.inTransaction(transaction -> questions.oldest(transaction, Visitors.of(context), PAGE));
-        Pages.show(context, "questions", Map.of("questions", open, "datasets", datasets));
-    }
-
-    private void answer(Context context) throws IOException, InterruptedException {
-        String action = context.pathParam("action");
-        Optional<Request> request = AnswerButton.request(state(context), action);
-        if (request.isPresent()) {
-            commands.answer(context, request.get());
-        } else if (action.contains(".")) { // of a doubt
-            context.status(HttpStatus.CONFLICT).result(Pages.texts(context).get("version.outdated"));
-        } else {
-            throw new NotFoundResponse(action);
-        }
     }
 
     private void current(Context context) {

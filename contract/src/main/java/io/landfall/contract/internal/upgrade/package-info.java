@@ -1,4 +1,4 @@
-/** How the parts agree that an upgrade is finished. Internal: it may change in any release. */
+/** What only upgrades from earlier releases need. Internal: it may change in any release. */
 @NullMarked
 package io.landfall.contract.internal.upgrade;
 

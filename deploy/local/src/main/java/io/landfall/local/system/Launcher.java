@@ -7,15 +7,16 @@ import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.deployer.UpgradeGate;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.flink.StartException;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.deployer.upgrade.UpgradeGate;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.ProcessTable;
 import io.landfall.local.process.Readiness;
 import io.landfall.local.process.RunningProcess;
+import io.landfall.local.upgrade.MigrationWait;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -317,7 +318,7 @@ public final class Launcher {
     private void awaitJob(boolean ran) throws IOException, InterruptedException, StartException {
         JobControl job = system.job(terminal::say);
         long begin = System.nanoTime();
-        MigrationWait migration = new MigrationWait(system, line -> report("migration", line));
+        MigrationWait migration = new MigrationWait(system.connections(), line -> report("migration", line));
         while (!job.runs()) {
             if (migration.await()) {
                 begin = System.nanoTime();

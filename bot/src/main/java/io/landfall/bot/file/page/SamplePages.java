@@ -1,0 +1,84 @@
+package io.landfall.bot.file.page;
+
+import io.javalin.http.Context;
+import io.javalin.http.NotFoundResponse;
+import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.WebCommands;
+import io.landfall.bot.web.WebFeature;
+import io.landfall.bot.web.WorkerAnswers;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.ledger.TableSample;
+import io.landfall.engine.preview.SampleRequest;
+import io.landfall.engine.worker.NoAnswerException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/** The first stored rows of a file. The worker reads them once; they lie on HDFS as long as people may look at them. */
+public final class SamplePages implements WebFeature {
+    private final WebCommands commands;
+    private final WorkerAnswers worker;
+    private final LedgerFiles hdfs;
+    private final Datasets datasets;
+
+    /** Takes its parts. */
+    public SamplePages(WebCommands commands, WorkerAnswers worker, LedgerFiles hdfs, Datasets datasets) {
+        this.datasets = datasets;
+        this.commands = commands;
+        this.worker = worker;
+        this.hdfs = hdfs;
+    }
+
+    @Override
+    public void addTo(JavalinDefaultRoutingApi routes) {
+        routes.get("/rows/{dataset}/{fileId}/{generation}", this::show);
+    }
+
+    private static FileRef file(Context context) {
+        String generation = context.pathParam("generation");
+        try {
+            return new FileRef(
+                    context.pathParam("dataset"), context.pathParam("fileId"), Integer.parseInt(generation), "");
+        } catch (IllegalArgumentException e) {
+            throw new NotFoundResponse();
+        }
+    }
+
+    private void show(Context context) throws IOException, InterruptedException {
+        FileRef file = file(context);
+        Optional<TableSample> sample = read(file);
+        String message = "";
+        if (sample.isEmpty()) {
+            message = write(context, file);
+            sample = read(file);
+        }
+        Pages.show(
+                context,
+                "rows",
+                Map.of("sample", sample, "message", message, "titles", datasets.columnTitles(file.dataset())));
+    }
+
+    /** Returns what came of it; nothing if the page should ask again. */
+    private String write(Context context, FileRef file) throws IOException, InterruptedException {
+        commands.check(context, Verb.SAMPLE.with(Argument.DATASET, file.dataset()));
+        SampleRequest request = new SampleRequest(file.dataset(), file.fileId(), Optional.of((long) file.generation()));
+        try {
+            return worker.await(context, request, "", WorkerAnswers.PAGE_TIMEOUT)
+                    .map(Pages.texts(context)::said)
+                    .orElse("");
+        } catch (NoAnswerException e) {
+            return Pages.texts(context).said(e.coded());
+        }
+    }
+
+    private Optional<TableSample> read(FileRef file) throws IOException {
+        return hdfs.read(Layout.sample(file)).map(json -> Json.read(json, TableSample.class));
+    }
+}

@@ -1,0 +1,85 @@
+package io.landfall.bot.question;
+
+import io.landfall.bot.command.ButtonAction;
+import io.landfall.bot.command.ButtonCall;
+import io.landfall.bot.command.CommandCall;
+import io.landfall.bot.control.PendingCommand;
+import io.landfall.bot.control.PendingCommands;
+import io.landfall.bot.database.Transaction;
+import io.landfall.bot.file.FileAddress;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.ShownQuestion;
+import io.landfall.bot.outgoing.Button;
+import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.layout.FileRef;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The buttons that answer a question, and those that take the answers of a file back. */
+public final class AnswerButton implements ButtonAction {
+    static final String WORD = "answer";
+
+    private static final String REOPEN = "reopen";
+
+    private final FileStates files;
+    private final PendingCommands commands;
+    private final OutgoingMessages messages;
+
+    /** Takes its parts. */
+    public AnswerButton(FileStates files, PendingCommands commands, OutgoingMessages messages) {
+        this.files = files;
+        this.commands = commands;
+        this.messages = messages;
+    }
+
+    /** The buttons that take the answers of a file back. */
+    public static List<List<Button>> reopening(FileRef file, Texts texts) {
+        return Stream.of("file", "all")
+                .map(scope -> List.of(new Button(
+                        texts.get("question.reopen." + scope), WORD + ":" + file.key() + ":" + REOPEN + "-" + scope)))
+                .toList();
+    }
+
+    /** The command that a button stands for, here and on the page; empty if there is no such button. */
+    public static Optional<Request> request(FileState state, String action) {
+        return action.matches(REOPEN + "-(file|all)")
+                ? Optional.of(FileAddress.request(Verb.REOPEN, state.file())
+                        .with(Argument.ALL_FILES, action.endsWith("all")))
+                : ShownQuestion.arguments(state, action).map(arguments -> new Request(Verb.ANSWER, arguments));
+    }
+
+    @Override
+    public String word() {
+        return WORD;
+    }
+
+    @Override
+    public Role role() {
+        return Verb.ANSWER.role();
+    }
+
+    @Override
+    public String press(Transaction transaction, ButtonCall press) {
+        String action = press.argument().substring(press.argument().indexOf(':') + 1);
+        Optional<Request> request = files.find(transaction, press).flatMap(state -> request(state, action));
+        if (request.isEmpty()) {
+            return press.texts().get(files.find(transaction, press).isPresent() ? "version.outdated" : "unknown-file");
+        }
+        CommandCall asked = press.asCommand();
+        PendingCommand command = PendingCommand.of(
+                press.texts().get("answer") + ": " + request.get().get(Argument.DATASET));
+        messages.put(
+                transaction,
+                asked.messageKey(),
+                press.chatId(),
+                commands.publish(transaction, asked, request.get(), command));
+        return "";
+    }
+}

@@ -1,0 +1,62 @@
+package io.landfall.contract.internal.upgrade.dataset;
+
+import io.landfall.contract.dataset.ArrivalRules;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.Summaries;
+import io.landfall.contract.internal.title.TitleCell;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.LedgerFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The properties of contracts that release 1.1 can't read. They wait until no part can run that release any more. */
+public final class NewProperties {
+    private NewProperties() {}
+
+    /** Whether contracts may have them: after the upgrade, or on a root on which no job has run yet. */
+    public static boolean areAllowed(LedgerFiles files) throws IOException {
+        return History.isInForce(files)
+                || (files.names(Layout.LEDGER).isEmpty()
+                        && files.names("raw/" + Layout.PROBE).isEmpty());
+    }
+
+    /** Those that a contract has. */
+    public static List<String> of(DatasetContract contract) {
+        List<String> found = new ArrayList<>();
+        contract.series().ifPresent(series -> found.add(SeriesRules.PROPERTY));
+        contract.arrival().folder().ifPresent(folder -> found.add(ArrivalRules.Folder.PROPERTY));
+        if (contract.senders().all().stream()
+                .anyMatch(sender -> sender.allNames().size() > 1)) {
+            found.add("landfall.senders (id, formerNames)");
+        }
+        if (contract.overview().summaries().form().isPresent()) {
+            found.add(FixedForm.PROPERTY);
+        } else if (!contract.overview().summaries().equals(Summaries.NONE)) {
+            found.add("landfall.overview (last, means, per)");
+        }
+        if (contract.format() == FileFormat.BANK_EXCHANGE || contract.format() == FileFormat.LVM) {
+            found.add("landfall.format (" + contract.format().title() + ")");
+        }
+        contract.reading().titleUnit().ifPresent(unit -> found.add(ReadingRules.TITLE_UNIT));
+        if (!contract.reading().fromGroup().isEmpty()) {
+            found.add(ReadingRules.FROM_GROUP);
+        }
+        if (!contract.reading().fromTitle().isEmpty()) {
+            found.add(TitleCell.PROPERTY);
+        }
+        if (!contract.reading().marks().isEmpty()) {
+            found.add(Mark.PROPERTY);
+        }
+        if (!contract.evaluation().isEmpty()) {
+            found.add("landfall.formula (phases, spikes, rules, limits)");
+        }
+        return found;
+    }
+}
