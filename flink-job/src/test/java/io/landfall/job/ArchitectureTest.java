@@ -21,17 +21,29 @@ class ArchitectureTest {
     @Test
     void noStageSeesALaterOne() {
         for (int stage = 0; stage < STAGES.size() - 1; stage++) {
-            String[] later = STAGES.subList(stage + 1, STAGES.size()).stream()
-                    .map(name -> ROOT + name + "..")
-                    .toArray(String[]::new);
             noClasses()
                     .that()
                     .resideInAPackage(ROOT + STAGES.get(stage) + "..")
                     .should()
                     .dependOnClassesThat()
-                    .resideInAnyPackage(later)
+                    .resideInAnyPackage(stagesAfter(stage))
                     .check(CLASSES);
         }
+    }
+
+    @Test
+    void theLedgerSeesNoStageAfterLanding() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + "ledger")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(stagesAfter(STAGES.indexOf("landing")))
+                .check(CLASSES);
+    }
+
+    private static String[] stagesAfter(int stage) {
+        return STAGES.stream().skip(stage + 1L).map(name -> ROOT + name + "..").toArray(String[]::new);
     }
 
     @Test
@@ -47,10 +59,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyLandingAndStorageKnowHadoop() {
+    void onlyWhatStoresFilesKnowsHadoop() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + "landing..", ROOT + "storage")
+                .resideOutsideOfPackages(ROOT + "landing..", ROOT + "ledger", ROOT + "storage", ROOT + "upgrade..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.hadoop..")

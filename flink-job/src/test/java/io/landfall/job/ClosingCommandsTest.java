@@ -15,7 +15,7 @@ import io.landfall.contract.internal.history.Snapshots;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.ledger.Commits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

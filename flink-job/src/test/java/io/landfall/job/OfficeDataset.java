@@ -15,7 +15,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.ledger.Commits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

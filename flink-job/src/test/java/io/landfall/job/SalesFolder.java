@@ -18,7 +18,7 @@ import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.ledger.Commits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.JsonTypeInformation;
 import io.landfall.job.event.JsonVersionedSerializer;
 import io.landfall.job.event.SavedState;
+import io.landfall.job.upgrade.HistoriesInForce;
 import java.nio.file.Path;
 import java.time.Clock;
 import org.apache.flink.api.common.typeinfo.TypeInformation;

@@ -13,7 +13,7 @@ import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.config.JobContracts;
-import io.landfall.job.landing.commit.CatchUp;
+import io.landfall.job.ledger.CatchUp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
-import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.ledger.Commits;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;

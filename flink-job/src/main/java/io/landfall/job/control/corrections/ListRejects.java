@@ -14,7 +14,7 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
-import io.landfall.job.landing.commit.KnownFiles;
+import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 
 /** {@code rejects}: writes the rejected rows of a file to HDFS, for other programs. The bot asks its worker. */

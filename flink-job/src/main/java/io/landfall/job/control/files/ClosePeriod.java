@@ -15,7 +15,7 @@ import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
 import io.landfall.job.control.order.RefusedException;
-import io.landfall.job.landing.commit.Committed;
+import io.landfall.job.ledger.Committed;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
-import io.landfall.job.landing.commit.KnownFiles;
+import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 
 /** {@code sample}: writes the first stored rows of a file to HDFS. */

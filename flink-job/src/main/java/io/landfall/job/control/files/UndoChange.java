@@ -19,7 +19,7 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.commit.Commits;
+import io.landfall.job.ledger.Commits;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;

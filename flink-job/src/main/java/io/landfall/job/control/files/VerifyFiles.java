@@ -16,7 +16,7 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.control.order.Words;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.commit.KnownFiles;
+import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;

@@ -17,7 +17,7 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.generation.FileHistory;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.LocalTime;

@@ -8,7 +8,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.history.KnownFile;
 import io.landfall.job.config.JobContracts;
-import io.landfall.job.landing.commit.KnownFiles;
+import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;

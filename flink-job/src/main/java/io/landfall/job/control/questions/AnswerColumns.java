@@ -26,7 +26,7 @@ import io.landfall.job.control.order.ClaimEach;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.history.ReprocessFile.Terms;
+import io.landfall.job.landing.generation.ReprocessFile.Terms;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.copy.ChangedTimes;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.generation.FileHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

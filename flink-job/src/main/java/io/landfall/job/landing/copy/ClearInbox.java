@@ -12,7 +12,7 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.Inputs.Input;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.generation.FileHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

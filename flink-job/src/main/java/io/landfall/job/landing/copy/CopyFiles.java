@@ -19,7 +19,7 @@ import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.InboxReader.MountException;
 import io.landfall.job.landing.copy.Inputs.Input;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.generation.FileHistory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

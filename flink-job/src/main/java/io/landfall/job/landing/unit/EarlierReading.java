@@ -22,7 +22,7 @@ import io.landfall.engine.manifest.Manifest;
 import io.landfall.format.source.Original;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.LostFile;
-import io.landfall.job.landing.history.FileHistory;
+import io.landfall.job.landing.generation.FileHistory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -24,8 +24,6 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.QueuePointer;
-import io.landfall.job.landing.commit.Commits;
-import io.landfall.job.landing.commit.WriteLedger;
 import io.landfall.job.landing.copy.AllInputs;
 import io.landfall.job.landing.copy.CopiedFile;
 import io.landfall.job.landing.copy.CopyFile;
@@ -34,6 +32,8 @@ import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.copy.Inputs;
 import io.landfall.job.landing.copy.OpenProofs;
 import io.landfall.job.landing.copy.RawCopies;
+import io.landfall.job.ledger.Commits;
+import io.landfall.job.ledger.WriteLedger;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -94,7 +94,8 @@ public final class LandUnit {
         this(settings, hdfs, clock, new AllInputs(new InboxReader(settings.inbox(), hdfs), hdfs));
     }
 
-    LandUnit(JobSettings settings, Hdfs hdfs, Clock clock, Inputs inputs) {
+    /** Reads other inputs than those of the inbox. */
+    public LandUnit(JobSettings settings, Hdfs hdfs, Clock clock, Inputs inputs) {
         this(settings, hdfs, clock, inputs, false);
     }
 

@@ -1,0 +1,112 @@
+package io.landfall.job.ledger;
+
+import io.landfall.contract.answer.Choices;
+import io.landfall.contract.answer.Replacing;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.LedgerEntry.Failure;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.Successor;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.hdfs.Hdfs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The forms in which the ledger states verdicts. */
+final class Entries {
+    private static final Logger LOG = LoggerFactory.getLogger(Entries.class);
+    private static final String STAGE = "sealing";
+
+    private Entries() {}
+
+    /** The entries of a unit; none if its ledger file is missing or damaged, which must not stop other files. */
+    static List<LedgerEntry> unlessDamaged(Hdfs hdfs, UnitRef unit) throws IOException {
+        try {
+            return hdfs.ledger().entries(unit).orElse(List.of());
+        } catch (UncheckedIOException e) {
+            LOG.error("{}", e.getMessage());
+            return List.of();
+        }
+    }
+
+    /** Whether it brought the rows of a version, which counted or waited. */
+    static boolean hasRows(LedgerEntry entry) {
+        return entry.status() == LedgerEntry.Status.SEALED
+                ? entry.rows().stored() == 0 || !entry.parts(Part.Kind.CURATED).isEmpty()
+                : asksDoubt(entry) && !entry.parts(Part.Kind.CURATED).isEmpty();
+    }
+
+    static boolean asksDoubt(LedgerEntry entry) {
+        return entry.question().map(Question::id).flatMap(Doubt::versionOf).isPresent();
+    }
+
+    /** A copy without its verdict. */
+    static LedgerEntry.Builder copy(LedgerEntry entry) {
+        LedgerEntry.Builder copy = withoutRows(entry, new UnitRef(entry.file().dataset(), entry.unit()), entry.file())
+                .ranges(entry.ranges())
+                .steps(entry.steps())
+                .codedNotes(entry.codedNotes());
+        entry.timings().forEach(copy::time);
+        return copy;
+    }
+
+    /** A copy of a sealed entry. */
+    static LedgerEntry.Builder sealed(LedgerEntry entry) {
+        return copy(entry).firstRejects(entry.firstRejects()).supersedes(entry.supersedes());
+    }
+
+    /** An entry with the content of another, from which it can be processed again. */
+    static LedgerEntry.Builder withoutRows(LedgerEntry entry, UnitRef unit, FileRef file) {
+        return LedgerEntry.of(unit, file)
+                .version(entry.bytes(), entry.modified())
+                .content(entry.raw(), entry.sha256())
+                .contract(entry.contractVersion(), entry.contractSha256())
+                .companions(entry.companions(), entry.parameters())
+                .layout(entry.layout())
+                .answers(entry.answers())
+                .sender(entry.sender())
+                .time(LedgerEntry.ARRIVED, entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()));
+    }
+
+    /** A failed entry as a later generation. It names the same parts, since its rejected rows can be corrected. */
+    static LedgerEntry.Builder failedAgain(LedgerEntry entry, FileRef file) {
+        return withoutRows(entry, UnitRef.of(file), file)
+                .ranges(entry.ranges())
+                .firstRejects(entry.firstRejects())
+                .codedNotes(entry.codedNotes())
+                .failed(entry.failure().orElseThrow());
+    }
+
+    static Failure asking(Question question) {
+        return new Failure(
+                STAGE,
+                Question.REASON,
+                question.text().english(),
+                question.text(),
+                Optional.of(Choices.shortened(question)));
+    }
+
+    static Failure refused() {
+        return new Failure(STAGE, "refused", Message.of("commit.left-out"));
+    }
+
+    static Successor successor(Version version) {
+        return new Successor(
+                version.stored().file(),
+                version.stored().unit(),
+                version.stored().sha256());
+    }
+
+    /** Whether a note stands for a doubt, and so ends with it. */
+    static boolean isDoubt(Message note) {
+        return note.code().equals("unusual.doubt") || Replacing.resembled(note).isPresent();
+    }
+}
