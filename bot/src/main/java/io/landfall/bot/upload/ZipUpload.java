@@ -1,5 +1,6 @@
 package io.landfall.bot.upload;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.text.UntrustedText;
 import java.io.EOFException;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -64,7 +64,7 @@ final class ZipUpload {
             String folder = top.get().isEmpty() ? path.substring(0, path.lastIndexOf('.')) : parent + top.get();
             publish(inbox.resolve(hidden + "/files"), free(folder), isNew);
         } finally {
-            remove(inbox.resolve(hidden));
+            FolderTree.remove(inbox.resolve(hidden));
         }
     }
 
@@ -159,13 +159,5 @@ final class ZipUpload {
         }
         inbox.announce(path, whole);
         Files.move(whole, inbox.resolve(path), StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    private static void remove(Path folder) throws IOException {
-        try (Stream<Path> paths = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
-            for (Path each : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
     }
 }

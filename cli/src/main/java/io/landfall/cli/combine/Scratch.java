@@ -1,5 +1,6 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -8,10 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /** The temporary files of a run. They are removed at its end, also after Ctrl-C. */
 final class Scratch implements AutoCloseable {
@@ -64,11 +63,7 @@ final class Scratch implements AutoCloseable {
         // Threads that still work can't create files under the new name. The walk does not follow the link to the
         // user's folder.
         Files.move(work, folder.resolve("ended"));
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        FolderTree.remove(folder);
     }
 
     private void removeAtExit() {

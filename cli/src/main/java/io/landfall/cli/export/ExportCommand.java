@@ -2,12 +2,12 @@ package io.landfall.cli.export;
 
 import io.landfall.cli.context.CommandContext;
 import io.landfall.cli.table.QueryFile;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
-import io.landfall.local.process.FolderTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.landfall.cli.start;
 
 import io.landfall.cli.context.LocalContext;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.local.process.CommandLock;
-import io.landfall.local.process.FolderTree;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.system.LandfallSystem;
 import java.io.BufferedReader;

@@ -1,12 +1,12 @@
 package io.landfall.engine.preview;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.correction.ExportRejects;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.process.ChildJvm;
 import io.landfall.engine.worker.NoAnswerException;
 import io.landfall.engine.worker.WorkerRequest;
 import java.io.IOException;
@@ -68,7 +68,7 @@ public record WorkbookRequest(String dataset, String fileId, Optional<Long> gene
                             .with("rows", local.rows() - local.notInWorkbook())
                             .with("file", entry.file().name()));
         } finally {
-            ChildJvm.delete(folder);
+            FolderTree.remove(folder);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.engine.process;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -7,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -96,20 +96,11 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
                 : jar;
     }
 
-    /** Deletes a folder and all that is in it. */
-    public static void delete(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
-    }
-
     /** Kills it, and deletes its folder. */
     @Override
     public void close() throws IOException {
         process.toHandle().destroyForcibly();
         process.onExit().join();
-        delete(home);
+        FolderTree.remove(home);
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.engine.sql;
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.json.Json;
@@ -13,7 +14,6 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.manifest.SqlInputs;
 import io.landfall.engine.manifest.SqlInputs.OtherFile;
-import io.landfall.engine.process.ChildJvm;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
 import io.landfall.engine.sql.SqlRequest.Others;
 import io.landfall.engine.sql.formula.Scope;
@@ -79,7 +79,7 @@ public final class ApplySql implements AutoCloseable {
             return withoutRows(folder, contract, others, true).mistakes().stream()
                     .findFirst();
         } finally {
-            ChildJvm.delete(folder);
+            FolderTree.remove(folder);
         }
     }
 
@@ -183,7 +183,7 @@ public final class ApplySql implements AutoCloseable {
             Message why = Message.of("sql.unstorable").with("error", e);
             return file.result().failed(new Failure(STAGE, "sql", why));
         } finally {
-            ChildJvm.delete(folder);
+            FolderTree.remove(folder);
         }
     }
 
@@ -243,7 +243,7 @@ public final class ApplySql implements AutoCloseable {
                     ? PreviewQuery.preview(request, mistake, Optional.empty())
                     : Json.read(Files.readAllBytes(folder.resolve(SqlProcess.PREVIEW)), FormulaPreview.class);
         } finally {
-            ChildJvm.delete(folder);
+            FolderTree.remove(folder);
         }
     }
 

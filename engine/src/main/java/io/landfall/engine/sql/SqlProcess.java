@@ -1,5 +1,6 @@
 package io.landfall.engine.sql;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.process.ChildJvm;
@@ -174,7 +175,7 @@ final class SqlProcess implements AutoCloseable {
         boolean isKept = false;
         try {
             Files.deleteIfExists(folder.resolve(ANSWER));
-            ChildJvm.delete(Files.createDirectories(folder.resolve(OUT)));
+            FolderTree.remove(Files.createDirectories(folder.resolve(OUT)));
             long begin = System.nanoTime();
             Optional<Message> failure = awaitAnswer(child, folder, begin, isPreempted);
             if (failure.isPresent()) {

@@ -1,10 +1,10 @@
 package io.landfall.engine.worker;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.process.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -54,7 +54,7 @@ public final class WorkerMain {
                 });
                 work.start();
             });
-            ChildJvm.delete(worker.home); // the parent is gone
+            FolderTree.remove(worker.home); // the parent is gone
         } finally {
             Runtime.getRuntime().halt(0);
         }

@@ -2,6 +2,7 @@ package io.landfall.engine.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class ChildJvmTest {
 
         assertThat(entry.toString()).doesNotContain(":");
         assertThat(entry).hasContent("classes");
-        ChildJvm.delete(home);
+        FolderTree.remove(home);
         assertThat(jar).exists();
     }
 }

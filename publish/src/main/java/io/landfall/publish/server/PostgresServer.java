@@ -1,5 +1,6 @@
 package io.landfall.publish.server;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -145,7 +146,7 @@ public final class PostgresServer implements AutoCloseable {
     private static void makeDatabase(Path folder, Programs programs, List<String> user)
             throws IOException, InterruptedException {
         Path unfinished = folder.resolve("data.new");
-        Programs.delete(unfinished);
+        FolderTree.remove(unfinished);
         List<String> command = new ArrayList<>(user);
         command.addAll(List.of(
                 programs.path("initdb"),

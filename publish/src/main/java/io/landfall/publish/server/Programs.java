@@ -1,5 +1,6 @@
 package io.landfall.publish.server;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -107,7 +108,7 @@ record Programs(Path folder, int version) {
 
     private static void unpack(Path folder) throws IOException {
         Path unfinished = folder.resolveSibling(folder.getFileName() + ".new");
-        delete(unfinished);
+        FolderTree.remove(unfinished);
         String processor = System.getProperty("os.arch").equals("aarch64") ? "arm_64" : "x86_64";
         String name = "/postgres-" + System.getProperty("os.name").toLowerCase(Locale.ROOT) + "-" + processor + ".txz";
         try (InputStream packed = Programs.class.getResourceAsStream(name)) {
@@ -135,16 +136,6 @@ record Programs(Path folder, int version) {
                 Files.copy(files, path);
                 if (path.startsWith(folder.resolve("bin"))) {
                     Files.setPosixFilePermissions(path, PROGRAM);
-                }
-            }
-        }
-    }
-
-    static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
                 }
             }
         }

@@ -3,6 +3,7 @@ package io.landfall.publish.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.publish.targets.Queries;
 import io.landfall.servers.ServerProcess;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class ProgramsTest {
 
     @AfterEach
     void deleteFolder() throws IOException {
-        Programs.delete(folder);
+        FolderTree.remove(folder);
     }
 
     /** Machines with nothing but Java have only these. */

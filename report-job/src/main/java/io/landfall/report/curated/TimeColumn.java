@@ -29,11 +29,6 @@ public final class TimeColumn {
         this.type = type;
     }
 
-    /** The calendar day. */
-    public Column day() {
-        return local().cast("date");
-    }
-
     /** The local time. */
     public Column local() {
         Column column = col(name);

@@ -1,5 +1,6 @@
 package io.landfall.report.pdf;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -7,7 +8,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -114,23 +114,15 @@ public final class LibreOffice implements AutoCloseable {
             }
             return Files.readAllBytes(result);
         } finally {
-            delete(folder);
+            FolderTree.remove(folder);
         }
     }
 
     @Override
     public synchronized void close() throws IOException {
         if (profile != null) {
-            delete(profile);
+            FolderTree.remove(profile);
             profile = null;
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 

@@ -69,11 +69,4 @@ public record RunVerdict(Verdict verdict, long exceedances, Message reasons) {
     public Message title() {
         return Message.of("verdict.title").with("verdict", verdict.inWords());
     }
-
-    /** The verdict with its reasons, such as "not judged: no limits". */
-    public Message inWords() {
-        return reasons.isEmpty()
-                ? verdict.inWords()
-                : Message.of("common.about").with("subject", verdict.inWords()).with("message", reasons);
-    }
 }

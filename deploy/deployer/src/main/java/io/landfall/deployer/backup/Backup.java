@@ -2,6 +2,7 @@ package io.landfall.deployer.backup;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.internal.backup.BotCopies;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
@@ -107,7 +108,7 @@ public final class Backup {
                 if (spared.equals(Optional.of(old))) {
                     terminal.say("kept " + old + ", the last complete backup");
                 } else {
-                    remove(old);
+                    FolderTree.remove(old);
                     terminal.say("removed " + old);
                 }
             }
@@ -132,7 +133,7 @@ public final class Backup {
         Path part = folder.resolve(INCOMPLETE);
         Path interrupted = folder.resolve(INCOMPLETE + "-before");
         if (Files.exists(part)) {
-            remove(interrupted);
+            FolderTree.remove(interrupted);
             Files.move(part, interrupted);
         }
         List<Path> complete = complete(folder);
@@ -170,7 +171,7 @@ public final class Backup {
         } finally {
             hdfs.deleteSnapshot(name);
         }
-        remove(interrupted);
+        FolderTree.remove(interrupted);
         return Files.move(part, folder.resolve(NAME.format(time)));
     }
 
@@ -257,17 +258,6 @@ public final class Backup {
                             COMPLETE.matcher(child.getFileName().toString()).matches())
                     .sorted()
                     .toList();
-        }
-    }
-
-    private static void remove(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.landfall.local.mount;
 
 import io.landfall.contract.internal.cloud.CloudFolder;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.settings.OutboundProxy;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.deployer.terminal.Refusal;
-import io.landfall.local.process.FolderTree;
 import io.landfall.local.process.Probe;
 import io.landfall.local.process.Program;
 import java.io.IOException;

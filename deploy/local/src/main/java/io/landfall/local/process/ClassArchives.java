@@ -1,5 +1,6 @@
 package io.landfall.local.process;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -1,5 +1,6 @@
 package io.landfall.local.process;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.internal.rest.RestMarks;
 import io.landfall.deployer.flink.StartException;
 import java.io.IOException;

@@ -57,11 +57,6 @@ public final class SampleRows {
         return kept;
     }
 
-    /** The name of each column. */
-    public List<String> names() {
-        return columns.stream().map(column -> column.type.getName()).toList();
-    }
-
     /** The type of each column, by its name in contracts. */
     public List<String> types() {
         return columns.stream().map(Described::typeName).toList();

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.internal.formula.Rule;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.FileStatus;
@@ -37,13 +38,11 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,7 +112,7 @@ final class ForecastProposal {
             throw new RefusedException(
                     Message.of("draft.forecast-failed").with("error", Order.shortened(String.valueOf(e))));
         } finally {
-            remove(scratch);
+            FolderTree.remove(scratch);
         }
     }
 
@@ -204,13 +203,5 @@ final class ForecastProposal {
                 .filter(any -> state.status(place) == FileStatus.WAITS)
                 .flatMap(version -> version.decision().doubt())
                 .map(doubt -> doubt.text());
-    }
-
-    private static void remove(Path folder) throws IOException {
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path each : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(each);
-            }
-        }
     }
 }

@@ -2,10 +2,10 @@ package io.landfall.bench.combine;
 
 import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.result.Spread;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.process.CommandLock;
-import io.landfall.local.process.FolderTree;
 import io.landfall.local.system.Home;
 import io.landfall.local.system.LocalSettings;
 import java.io.File;

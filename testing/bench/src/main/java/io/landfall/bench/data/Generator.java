@@ -2,8 +2,8 @@ package io.landfall.bench.data;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.generator.SampleTables;
-import io.landfall.local.process.FolderTree;
 import io.landfall.samples.SampleTable;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,10 +1,10 @@
 package io.landfall.bench.light;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.settings.Settings;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.mount.CloudMount;
-import io.landfall.local.process.FolderTree;
 import io.landfall.local.system.Home;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.landfall.bench.light;
 
 import io.landfall.contract.hdfs.JsonHttpClient;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.settings.Setting;
 import io.landfall.local.process.ClassArchives;
-import io.landfall.local.process.FolderTree;
 import io.landfall.local.process.FreePorts;
 import io.landfall.local.process.ProcessTable;
 import io.landfall.local.process.Program;

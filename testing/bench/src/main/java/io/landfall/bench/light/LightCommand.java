@@ -1,12 +1,12 @@
 package io.landfall.bench.light;
 
 import io.landfall.bench.measure.Measurement;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.deployer.flink.StartException;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.process.ClassArchives;
 import io.landfall.local.process.CommandLock;
-import io.landfall.local.process.FolderTree;
 import io.landfall.local.process.Program;
 import io.landfall.local.system.Home;
 import io.landfall.local.system.LocalSettings;

@@ -1,9 +1,9 @@
 package io.landfall.bench.system;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.local.process.FolderTree;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

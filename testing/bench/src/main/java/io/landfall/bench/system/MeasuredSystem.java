@@ -2,9 +2,9 @@ package io.landfall.bench.system;
 
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.measure.Measurement;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.process.CommandLock;
-import io.landfall.local.process.FolderTree;
 import io.landfall.local.system.Home;
 import io.landfall.local.system.LocalSettings;
 import java.io.IOException;
