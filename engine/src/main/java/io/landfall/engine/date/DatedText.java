@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 final class DatedText {
     private static final int MAX_LENGTH = 4_000;
     private static final int MAX_CHOICES = 3;
+    private static final Pattern SPACE = Pattern.compile("\\h");
     static final Pattern RANGE =
             Pattern.compile("(?: ?г(?:ода|\\.)?)?[ _]*(?:[-–—_]+|\\.\\.|-?to-?|through|until|по|до)[ _«\"]*");
 
@@ -42,9 +43,8 @@ final class DatedText {
     DatedText(DateSource source, String written) {
         this.source = source;
         this.written = written;
-        this.text = NameSpellings.composed(written.substring(0, Math.min(MAX_LENGTH, written.length())))
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("\\h", " ");
+        String composed = NameSpellings.composed(written.substring(0, Math.min(MAX_LENGTH, written.length())));
+        this.text = SPACE.matcher(composed.toLowerCase(Locale.ROOT)).replaceAll(" ");
         this.found = DateSpellings.in(text);
     }
 

@@ -5,13 +5,25 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /** What the footers of parts say, each read once. */
 public final class Footers {
+    private static final int THREADS = 4;
+
+    /** Each part with a lost block would take long to fail. */
+    private static final int AHEAD_SECONDS = 10;
+
     private final Hdfs hdfs;
-    private final Map<String, Read> footers = new HashMap<>();
+    private final Map<String, Read> footers = new ConcurrentHashMap<>();
 
     /** Reads parts on this file system. */
     public Footers(Hdfs hdfs) {
@@ -34,6 +46,24 @@ public final class Footers {
     public long rows(Part part, FileRef file) throws IOException {
         Read footer = read(part);
         return footer.agrees() ? footer.files().of(file.key()) : -1;
+    }
+
+    /** Reads several footers at once. One that can't be read is tried again when it is needed, and fails there. */
+    public void readAhead(Collection<Part> parts) throws IOException {
+        Map<String, Callable<Read>> reads = new HashMap<>();
+        parts.forEach(part -> reads.putIfAbsent(part.path(), () -> read(part)));
+        if (reads.size() <= THREADS) {
+            return;
+        }
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        try {
+            threads.invokeAll(reads.values(), AHEAD_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while footers were read");
+        } finally {
+            threads.shutdownNow();
+        }
     }
 
     /** Whether a part has rows of this generation only. */

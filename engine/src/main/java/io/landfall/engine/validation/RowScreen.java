@@ -19,6 +19,7 @@ import io.landfall.engine.value.WrittenNumber;
 import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.Row;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -26,10 +27,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Looks at validated rows for signs that their layout is wrong. It makes a string only of a cell that begins or ends in a
@@ -50,7 +49,7 @@ public final class RowScreen {
     private final List<Column> columns;
     private final Map<String, Column> byName = new HashMap<>();
     private final Charset charset;
-    private final Pattern delimiter;
+    private final char delimiter;
     private final boolean asks;
     private final boolean isLenient;
     private final Set<String> mayHaveWords;
@@ -71,7 +70,7 @@ public final class RowScreen {
     public RowScreen(DatasetContract contract, CsvDialect dialect) {
         this.columns = contract.columns();
         this.charset = Charset.forName(dialect.charset());
-        this.delimiter = Pattern.compile(String.valueOf(dialect.delimiter()), Pattern.LITERAL);
+        this.delimiter = dialect.delimiter();
         this.asks = contract.reading().mode() == Mode.ASK;
         this.isLenient = Growth.isAllowedBy(contract);
         this.mayHaveWords = columns.stream()
@@ -223,8 +222,7 @@ public final class RowScreen {
         if (isLabelled(row) || hasNoDigit(row)) {
             return true;
         }
-        String[] cells = delimiter.split(row.raw(), -1);
-        long blank = Stream.of(cells)
+        long blank = cells(row).stream()
                 .filter(cell -> cell.isBlank() || (isLenient && cell.equals("\"\"")))
                 .count();
         // An unlabelled total or a remark lacks most of the identifying cells.
@@ -241,7 +239,7 @@ public final class RowScreen {
         }
         boolean[] present = batch.context().present();
         int at = (int) (row.row() - batch.firstRow());
-        return delimiter.splitAsStream(row.raw()).allMatch(cell -> TotalLabel.of(cell) == TotalLabel.NONE)
+        return cells(row).stream().allMatch(cell -> TotalLabel.of(cell) == TotalLabel.NONE)
                 && IntStream.of(identifying).allMatch(column -> present[column] && batch.length(column, at) > 1)
                 && IntStream.of(identifying)
                         .mapToObj(columns::get)
@@ -255,10 +253,21 @@ public final class RowScreen {
                                 || row.faults().size() > 1
                                 || row.column().isEmpty()
                                 || identifying.length <= 2)
-                        && delimiter
-                                .splitAsStream(row.raw())
+                        && cells(row).stream()
                                 .limit(identifying.length + 2L)
                                 .anyMatch(cell -> TotalLabel.of(cell) == TotalLabel.SURE));
+    }
+
+    /** Split at each delimiter, also within quotes. */
+    private List<String> cells(RejectedRow row) {
+        List<String> cells = new ArrayList<>();
+        int from = 0;
+        for (int to = row.raw().indexOf(delimiter); to >= 0; to = row.raw().indexOf(delimiter, from)) {
+            cells.add(row.raw().substring(from, to));
+            from = to + 1;
+        }
+        cells.add(row.raw().substring(from));
+        return cells;
     }
 
     private static boolean hasNoDigit(RejectedRow row) {
@@ -276,6 +285,7 @@ public final class RowScreen {
         int[] gaps = IntStream.range(0, present.length)
                 .filter(column -> present[column]
                         && !columns.get(column).isComputed()
+                        && !columns.get(column).required()
                         && typed.column(column).hasMissing())
                 .toArray();
         long all = IntStream.range(0, present.length)
@@ -310,7 +320,7 @@ public final class RowScreen {
     /** The stored rows that lack half of what identifies them beside a label, as a total must. */
     private int[] incomplete(TypedBatch typed) {
         int[] gaps = IntStream.of(identifying)
-                .filter(column -> typed.column(column).hasMissing())
+                .filter(column -> !(columns.get(column).required() && typed.context().hasCells(column)) && typed.column(column).hasMissing())
                 .toArray();
         int needed = identifying.length / 2;
         int[] rows = gaps.length < needed ? new int[0] : all(typed);

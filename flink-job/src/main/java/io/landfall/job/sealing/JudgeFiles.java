@@ -61,6 +61,10 @@ final class JudgeFiles {
                         contract.preprocess().stream().map(JudgeFiles::name), contract.sql().map(any -> "sql").stream())
                 .toList();
         Footers footers = new Footers(hdfs);
+        footers.readAhead(results.values().stream()
+                .flatMap(result -> result.ranges().stream())
+                .flatMap(range -> range.parts().stream())
+                .toList());
         List<LedgerEntry.Builder> entries = new ArrayList<>();
         for (LandedFile file : manifest.files()) {
             LedgerEntry.Builder entry = manifest.entry(file);

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * columns, the declaration, the date in the file's path, or a question. Dots mean the day first.
  */
 public final class DayOrder {
+    private static final Pattern OR = Pattern.compile(ColumnType.OR, Pattern.LITERAL);
     private static final Pattern IN_HEADER =
             Pattern.compile("(?iu)(dd|tt|дд)[-./](?:mm|мм)[-./][yjг]|(mm)[-./]dd[-./]y|yy[-./]mm[-./]dd");
 
@@ -45,7 +46,7 @@ public final class DayOrder {
 
     /** The order in the first of some declared formats that is wanted, and has day and month as numbers in front. */
     static Optional<DateOrder> ofFormats(String formats, Predicate<String> isWanted) {
-        return Stream.of(formats.split(Pattern.quote(ColumnType.OR), -1))
+        return Stream.of(OR.split(formats, -1))
                 .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"))
                 .filter(isWanted)
                 .findFirst()

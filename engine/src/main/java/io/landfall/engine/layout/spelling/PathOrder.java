@@ -27,10 +27,9 @@ public final class PathOrder {
     /** Screens the rows of one file that is written as declared. */
     public PathOrder(DatasetContract contract, Predicate<LocalDate> named) {
         this.named = named;
-        this.column =
-                column(contract).map(time -> contract.indexOf(time.name())).orElse(-1);
-        this.declared =
-                column(contract).flatMap(time -> DayOrder.ofFormats(TimeTypes.format(time.type()), any -> true));
+        Optional<Column> dating = column(contract);
+        this.column = dating.map(time -> contract.indexOf(time.name())).orElse(-1);
+        this.declared = dating.flatMap(time -> DayOrder.ofFormats(TimeTypes.format(time.type()), any -> true));
         this.isSettled = declared.isEmpty();
     }
 

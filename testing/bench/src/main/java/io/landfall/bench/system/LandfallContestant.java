@@ -87,7 +87,7 @@ public final class LandfallContestant implements Contestant {
      * @param kafkaCpu processor seconds of the broker
      * @param landSeconds from the drop to the last landing
      * @param firstSeconds to the first seal
-     * @param serialCpu processor seconds of the JobManager, of claiming and of sealing
+     * @param serialCpu processor seconds of the JobManager, of claiming, of sealing, and of landing a single file
      */
     public record Pass(
             double seconds,
@@ -122,8 +122,7 @@ public final class LandfallContestant implements Contestant {
             Map<String, Double> further = new TreeMap<>();
             further.put("completeToSealedSeconds", complete.seconds());
             further.put("completeToSealedCpuSeconds", complete.job().cpuSeconds());
-            // A single file lands on one host, while the others have nothing to do.
-            further.put("serialCpuSeconds", complete.serialCpu() + (data.contents().files() == 1 ? complete.landSeconds() : 0));
+            further.put("serialCpuSeconds", complete.serialCpu());
             further.put("dropToSealedSeconds", dropToSealed.seconds());
             further.put("dropToSealedCpuSeconds", dropToSealed.job().cpuSeconds());
             further.put("settleSeconds", system.settle().toMillis() / 1e3);
@@ -215,8 +214,11 @@ public final class LandfallContestant implements Contestant {
         }
         Meters meters = new Meters();
         long dropped = move(staged, dataset);
-        long end = events.awaitSealed(data.contents().files(), PATIENCE);
         long landed = events.awaitLanded(data.contents().files(), PATIENCE);
+        if (data.contents().files() == 1) {
+            meters.allWasSerial();
+        }
+        long end = events.awaitSealed(data.contents().files(), PATIENCE);
         return meters.end((end - dropped) / 1e9, (landed - dropped) / 1e9, (events.firstSealed() - dropped) / 1e9);
     }
 
@@ -276,9 +278,14 @@ public final class LandfallContestant implements Contestant {
         private final ProcessMeter hdfs = ProcessMeter.begin(system.pids("namenode", "datanode"));
         private final ProcessMeter kafka = ProcessMeter.begin(system.pids("kafka"));
 
-        private final double serialBefore = ProcessMeter.threadSeconds(workingProcess(), SERIAL_THREADS);
+        private double serialBefore = ProcessMeter.threadSeconds(workingProcess(), SERIAL_THREADS);
 
         Meters() throws IOException {}
+
+        /** A single file lands on one host, while the others have nothing to do. */
+        void allWasSerial() throws IOException {
+            serialBefore = ProcessMeter.threadSeconds(workingProcess(), SERIAL_THREADS) - job.end().cpuSeconds();
+        }
 
         Pass end(double seconds, double landSeconds, double firstSeconds) throws IOException {
             ProcessMeter.Cost task = job.end();
