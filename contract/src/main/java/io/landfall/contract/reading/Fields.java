@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  * @param cutLine a short last line that is rejected all the same, or 0
  * @param trailing whether records may have further fields that are blank
  * @param periods of a cross table: the period of each field that fills the column of values, in their order
+ * @param mergedOnce of a sheet: the fields in which a number that is merged over several rows is 0 in all but the first
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Fields(
@@ -26,12 +27,26 @@ public record Fields(
         int omissible,
         long cutLine,
         boolean trailing,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> periods) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> periods,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> mergedOnce) {
     /** Copies the collections. */
     public Fields {
         columns = List.copyOf(columns);
         sources = Map.copyOf(sources);
         periods = List.copyOf(periods);
+        mergedOnce = List.copyOf(mergedOnce);
+    }
+
+    /** With each merged cell as the value of all its rows. */
+    public Fields(
+            int count,
+            List<Integer> columns,
+            Map<String, String> sources,
+            int omissible,
+            long cutLine,
+            boolean trailing,
+            List<String> periods) {
+        this(count, columns, sources, omissible, cutLine, trailing, periods, List.of());
     }
 
     /** Of a table that is no cross table. */
@@ -47,7 +62,12 @@ public record Fields(
 
     /** The same fields in a cross table. */
     public Fields withPeriods(List<String> found) {
-        return new Fields(count, columns, sources, omissible, cutLine, trailing, found);
+        return new Fields(count, columns, sources, omissible, cutLine, trailing, found, mergedOnce);
+    }
+
+    /** The same with other {@link #mergedOnce}. */
+    public Fields withMergedOnce(List<Integer> fields) {
+        return new Fields(count, columns, sources, omissible, cutLine, trailing, periods, fields);
     }
 
     /** How many rows a record gives. */

@@ -1,7 +1,6 @@
 package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -159,7 +158,6 @@ public final class BookFinder {
         if (hidden.count() > 0) {
             decisions.note(Message.of("sheet.hidden-rows").with("lines", Phrases.some(hidden.first(), hidden.count())));
         }
-        noteMergedAmounts(sheet, table);
         ShownCurrencies.check(sheet, head.frame(), table, terms);
         return table;
     }
@@ -170,23 +168,6 @@ public final class BookFinder {
         Optional<Frame> marked = whole.marked(decisions).flatMap(new DeclaredHead(contract, decisions)::fitted);
         return (marked.isPresent() ? whole.with(marked.get()) : head(whole, isHeadless))
                 .settled(contract.columns().stream().map(Column::position).collect(Collectors.toSet()), decisions);
-    }
-
-    private void noteMergedAmounts(Sheet sheet, Table table) {
-        int[] columnOfField = table.fields().columnOfField();
-        sheet.merges().stream()
-                .filter(merge -> merge.top() >= table.lines().body()
-                        && merge.left() < columnOfField.length
-                        && merge.bottom() > merge.top()
-                        && sheet.hasLine(merge.top() + 1))
-                .map(merge -> columnOfField[merge.left()])
-                .filter(index -> index >= 0)
-                .distinct()
-                .map(contract.columns()::get)
-                .filter(column ->
-                        column.type() instanceof ColumnType.Decimal || column.type() instanceof ColumnType.Float64)
-                .forEach(column -> decisions.note(
-                        Message.of("sheet.merged-numbers").with("column", Decisions.shown(column.source()))));
     }
 
     /** What is declared is the first candidate for a file that release 1.0 sealed. */

@@ -197,7 +197,12 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
 
     /** The rows below the header. */
     public Grid body() {
-        return sheet.grid(fieldOfColumn(columns, margin), frame.bodyLine(), true);
+        return body(List.of());
+    }
+
+    /** See {@link Fields#mergedOnce}. */
+    Grid body(List<Integer> mergedOnce) {
+        return sheet.grid(fieldOfColumn(columns, margin), frame.bodyLine(), true, mergedOnce);
     }
 
     private static int[] fieldOfColumn(List<Integer> columns, List<Integer> margin) {

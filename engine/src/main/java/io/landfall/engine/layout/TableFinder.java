@@ -175,15 +175,17 @@ public final class TableFinder {
     Table ofSheet(int entry, SheetHead head) throws IOException {
         Columns columns = match(head.frame(), head.columns());
         Syntax syntax = head.sheet().syntax();
+        SheetHead matched = head.with(columns.frame());
+        List<Integer> mergedOnce = MergedAmounts.settle(matched, columns.ofField(), terms);
         Table table = ofGrid(
                 new Source(entry, syntax, 1, contract.format().hasSheets()),
                 columns,
-                head.with(columns.frame()).body(),
+                matched.body(mergedOnce),
                 LineAccount.of(
                         LeftOut.Kind.BLANK,
                         head.sheet().emptyLines(columns.frame().bodyLine())),
                 false);
-        return table.withFields(head.onSheet(table.fields()));
+        return table.withFields(head.onSheet(table.fields()).withMergedOnce(mergedOnce));
     }
 
     private Table ofGrid(Source head, Columns columns, Grid body, LeftOut blank, boolean sampled) throws IOException {

@@ -139,8 +139,13 @@ public final class Sheet {
      * @param mergesDown whether a merged cell that begins in these rows is the value of each of its rows
      */
     public Grid grid(int[] fieldOfColumn, long first, boolean mergesDown) {
+        return grid(fieldOfColumn, first, mergesDown, List.of());
+    }
+
+    /** The same with 0 in the further rows of the numbers that are merged in some columns. */
+    public Grid grid(int[] fieldOfColumn, long first, boolean mergesDown, List<Integer> mergedOnce) {
         return taker -> {
-            SheetCursor rows = new SheetCursor(this, fieldOfColumn, first, mergesDown);
+            SheetCursor rows = new SheetCursor(this, fieldOfColumn, first, mergesDown).countingOnce(mergedOnce);
             while (rows.next()) {
                 if (!taker.take(new Row(rows.line(), rows.cells().withoutCopies()))) {
                     return;

@@ -1,6 +1,7 @@
 package io.landfall.format.sheet;
 
 import io.landfall.contract.message.Message;
+import io.landfall.format.record.CellType;
 import io.landfall.format.record.RecordLimits;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -22,6 +24,7 @@ final class SheetCursor {
     private final long first;
     private final Iterator<Integer> blocks;
     private final Map<Integer, Repeated> repeated = new HashMap<>();
+    private List<Integer> mergedOnce = List.of();
     private int nextMerge;
     private long repeatedBytes;
     private byte[] block = new byte[0];
@@ -42,6 +45,12 @@ final class SheetCursor {
         this.first = first;
         this.blocks = sheet.blocks.iterator();
         this.nextMerge = mergesDown ? 0 : sheet.merges.size();
+    }
+
+    /** In these columns, the further rows of a merged number get 0. */
+    SheetCursor countingOnce(List<Integer> columns) {
+        mergedOnce = columns;
+        return this;
     }
 
     /** Moves to the next row that has cells of its own. */
@@ -77,11 +86,21 @@ final class SheetCursor {
                 at = StoredCell.end(block, at);
             }
             if (at < end && StoredCell.column(block, at) == merge.left()) {
-                repeated.put(
-                        merge.left(),
-                        new Repeated(merge.bottom(), Arrays.copyOfRange(block, at, StoredCell.end(block, at))));
+                repeated.put(merge.left(), new Repeated(merge.bottom(), below(at)));
             }
         }
+    }
+
+    /** The cell that the further rows of a merged one get. A number may be stored as a text. */
+    private byte[] below(int at) {
+        int column = StoredCell.column(block, at);
+        if (!mergedOnce.contains(column) || StoredCell.text(block, at).chars().noneMatch(Character::isDigit)) {
+            return Arrays.copyOfRange(block, at, StoredCell.end(block, at));
+        }
+        byte[] zero = new byte[StoredCell.HEAD + 1];
+        StoredCell.put(zero, 0, column, CellType.NUMBER, 0, 1);
+        zero[StoredCell.HEAD] = '0';
+        return zero;
     }
 
     int line() {

@@ -59,7 +59,8 @@ public final class SheetRecords implements RecordReader {
         }
         SheetRecords records = new SheetRecords(
                 book,
-                new SheetCursor(sheet, fieldOfColumn, table.lines().body(), true),
+                new SheetCursor(sheet, fieldOfColumn, table.lines().body(), true)
+                        .countingOnce(table.fields().mergedOnce()),
                 new Header(names, List.of(), List.of()),
                 contract.columns().stream()
                         .map(column -> CellValues.of(contract, column, table, sheet.from1904))

@@ -1,0 +1,105 @@
+package io.landfall.engine.layout;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.layout.secondlook.Doubts;
+import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.sheet.Sheet;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Asks about numbers that are merged over several rows. A spreadsheet adds such a cell once, but it may be meant for each row. */
+final class MergedAmounts {
+    private MergedAmounts() {}
+
+    /** The columns of the sheet in which they count once. Prices and codes hold for each row. */
+    static List<Integer> settle(SheetHead head, int[] columnOfField, Terms terms) throws IOException {
+        List<Integer> once = new ArrayList<>();
+        for (Map.Entry<Integer, Sheet.Merge> first :
+                firstMerges(head, columnOfField, terms).entrySet()) {
+            int index = first.getKey();
+            if (countsOnce(terms.contract().columns().get(index), first.getValue(), head, terms)) {
+                IntStream.range(0, columnOfField.length)
+                        .filter(field -> columnOfField[field] == index)
+                        .forEach(field -> once.add(head.columns().get(field)));
+            }
+        }
+        return once;
+    }
+
+    /** By the index of the contract's column. Repeated headers and totals are merged too, but are no rows. */
+    private static Map<Integer, Sheet.Merge> firstMerges(SheetHead head, int[] columnOfField, Terms terms)
+            throws IOException {
+        Map<Integer, Integer> numbers = IntStream.range(0, columnOfField.length)
+                .filter(field -> columnOfField[field] >= 0
+                        && isNumber(terms.contract().columns().get(columnOfField[field])))
+                .boxed()
+                .collect(Collectors.toMap(head.columns()::get, field -> field));
+        Map<Long, List<Sheet.Merge>> byLine = head.sheet().merges().stream()
+                .filter(merge -> merge.top() >= head.frame().bodyLine()
+                        && numbers.containsKey(merge.left())
+                        && IntStream.rangeClosed(merge.top() + 1, merge.bottom())
+                                .anyMatch(head.sheet()::hasLine))
+                .collect(Collectors.groupingBy(merge -> (long) merge.top()));
+        Map<Integer, Sheet.Merge> first = new TreeMap<>();
+        if (!byLine.isEmpty()) {
+            head.body().read(row -> {
+                for (Sheet.Merge merge : byLine.getOrDefault(row.line(), List.of())) {
+                    int field = head.columns().indexOf(merge.left());
+                    if (WrittenNumber.of(row.text(field)).isPresent() && Totals.labelField(row) < 0) {
+                        first.putIfAbsent(columnOfField[field], merge);
+                    }
+                }
+                return true;
+            });
+        }
+        return first;
+    }
+
+    private static boolean isNumber(Column column) {
+        return column.type() instanceof ColumnType.Int64
+                || column.type() instanceof ColumnType.Decimal
+                || column.type() instanceof ColumnType.Float64;
+    }
+
+    private static boolean countsOnce(Column column, Sheet.Merge merge, SheetHead head, Terms terms)
+            throws UnreadableFileException {
+        String title = Decisions.shown(column.source());
+        boolean isAdded = TotalRules.of(terms.contract()).measures().stream()
+                .anyMatch(
+                        measure -> measure.column().equals(column.name()) && measure.summary() != Measure.Summary.MEAN);
+        if (!isAdded) {
+            if (!(column.type() instanceof ColumnType.Int64)) {
+                terms.decisions().note(Message.of("sheet.merged-numbers").with("column", title));
+            }
+            return false;
+        }
+        return Doubts.of(terms)
+                .confirms(new Question(
+                        Question.Kind.SECOND_TABLE,
+                        "merged-" + column.name(),
+                        head.frame().scope(),
+                        Message.of("look.merged")
+                                .with("column", title)
+                                .with("first", merge.top())
+                                .with("last", merge.bottom()),
+                        List.of(
+                                new Choice("once", Message.of("look.merged-once")),
+                                new Choice(Decisions.KEEP, Message.of("look.merged-each")),
+                                Decisions.refusal())));
+    }
+}
