@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Formulas over five rows. The expected values were worked out by hand; {@code _} is an empty one. */
 class FormulasTest {
@@ -70,7 +72,7 @@ class FormulasTest {
             "plan.area",
             "4 mm^2");
 
-    private final ContractEditor editor = editor("runs");
+    private ContractEditor editor = editor("runs");
     private final List<Message> remarks = new ArrayList<>();
     private SqlEngine engine;
 
@@ -236,6 +238,27 @@ class FormulasTest {
         assertThat(editor.contract().sql().orElseThrow().isSame(before)).isTrue();
         assertThatThrownBy(() -> Edits.apply(List.of(Edit.of("v", Attribute.HEADER, "")), editor))
                 .hasMessageContaining("'x' uses 'V [1]'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Europe/Moscow", "Etc/GMT-3"})
+    void seesAnInstantInTheZoneOfItsColumn(String zone) throws Exception {
+        editor = new ContractEditor(CONTRACT.formatted("runs")
+                .replace("Type: date", "Type: timestamp, logicalTypeOptions: {defaultTimezone: " + zone + "}")
+                .getBytes(StandardCharsets.UTF_8));
+        engine.execute(
+                "CREATE OR REPLACE TABLE typed AS SELECT 1 AS _row, TIMESTAMPTZ '2026-03-31 22:00:00+00' AS day");
+
+        check("""
+                MONTH([day]) & "/" & DAY([day] + 1) & "/" & HOUR(MAX([day])) & "/" & quarter([day]) → 4/2/1/2
+                [day] >= "01.04.2026" AND [day] < "2026-04-01 01:01" → true
+                ([day] - DATE(2026, 4, 1)) * 24 → 1
+                LEFT([day], 13) → 2026-04-01 01
+                MOD(epoch([day]), 86400) / 3600 → 22
+                [day] → 2026-04-01 01:00:00
+                """);
+        add("x", "date", Attribute.FORMULA, "[day]");
+        assertThat(values(Optional.empty())).isEqualTo("2026-04-01");
     }
 
     private void check(String cases) {

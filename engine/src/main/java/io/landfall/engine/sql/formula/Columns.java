@@ -95,10 +95,14 @@ final class Columns {
             Node whole = Parser.parse(formula);
             Translation translation = new Translation(this, column, false);
             Term wanted = file.isPreviewOf(column)
-                    ? file.infer(whole, translation.any(whole))
+                    ? file.infer(whole, translation.zone(whole).local(translation.any(whole)))
                     : new Term(
                             "NULL", Objects.requireNonNull(file.scope().types().get(column)));
-            return stages.add(stored(stages.add(translation.like(whole, wanted), column), wanted), column);
+            Term value = stages.add(translation.like(whole, wanted), column);
+            Term zoned = wanted.is(Term.INSTANT)
+                    ? Zone.ofColumn(file.scope(), column).beside(value, wanted)
+                    : translation.zone(whole).local(value);
+            return stages.add(stored(zoned, wanted), column);
         } catch (FormulaException e) {
             throw e.in(column, formula);
         }

@@ -112,7 +112,7 @@ record Functions(Translation values, Node call) {
             case 'c' -> values.condition(part).sql();
             default -> {
                 Term none = Term.EMPTY.as("TIMESTAMP");
-                Term date = values.like(part, none);
+                Term date = values.zone(part).local(values.like(part, none));
                 yield (date.isEmpty() ? none : date).sql();
             }
         };
@@ -257,7 +257,8 @@ record Functions(Translation values, Node call) {
         if (part.kind() == Kind.TEXT && part.text().isEmpty()) {
             return "''";
         }
-        Term term = values.any(part);
+        boolean takesInstants = call.text().matches("(?i)epoch.*|timezone.*|date_?sub");
+        Term term = takesInstants ? values.any(part) : values.zone(call).local(values.any(part));
         return (term.isExact() && term.scale() == 0 ? term.as(Term.INTEGER) : term).sql();
     }
 

@@ -22,9 +22,12 @@ record Lookup(Translation values, Node call) {
         Term key = column(call.part(1));
         Term value = isTest ? key : column(call.part(2));
         Term sought = values.like(call.part(0), key);
+        Zone zone = values.zone(call);
+        String listed = comparable(zone.beside(key, sought), sought);
+        String wanted = comparable(zone.beside(sought, key), key);
         String from = """
                 %1$s LEFT JOIN (SELECT %2$s AS _key, min(%3$s) AS _least, max(%3$s) AS _most FROM %4$s GROUP BY 1)
-                ON %5$s = _key""".formatted(Stages.ROWS, comparable(key, sought), value.sql(), view(), comparable(sought, key));
+                ON %5$s = _key""".formatted(Stages.ROWS, listed, value.sql(), view(), wanted);
         Stages stages = values.columns().stages();
         if (isTest) {
             return stages.add(

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param phase the column that names the phases
  * @param types those of the computed columns, in SQL
  * @param others the columns of the datasets in which formulas look values up
+ * @param zones of the timestamps that have one, by column
  */
 public record Scope(
         FormulaNames names,
@@ -28,10 +29,11 @@ public record Scope(
         Optional<String> phase,
         boolean isRecording,
         Map<String, String> types,
-        Map<String, FormulaNames> others) {
+        Map<String, FormulaNames> others,
+        Map<String, String> zones) {
     /** For SQL without a contract. */
-    public static final Scope NONE =
-            new Scope(new FormulaNames(List.of()), Optional.empty(), Optional.empty(), false, Map.of(), Map.of());
+    public static final Scope NONE = new Scope(
+            new FormulaNames(List.of()), Optional.empty(), Optional.empty(), false, Map.of(), Map.of(), Map.of());
 
     /** That of a contract, with the contracts of other datasets by name. */
     public static Scope of(DatasetContract contract, Map<String, DatasetContract> others) {
@@ -50,12 +52,13 @@ public record Scope(
                         .collect(Collectors.toMap(Column::name, Scope::type)),
                 contract.evaluation().datasets().stream()
                         .flatMap(dataset -> Stream.ofNullable(others.get(dataset)))
-                        .collect(Collectors.toMap(DatasetContract::dataset, DatasetContract::formulaNames)));
+                        .collect(Collectors.toMap(DatasetContract::dataset, DatasetContract::formulaNames)),
+                Zone.ofColumns(contract, others));
     }
 
     private static String type(Column column) {
         if (column.type() instanceof ColumnType.Timestamp time && !time.zone().isEmpty()) {
-            return "TIMESTAMP WITH TIME ZONE";
+            return Term.INSTANT;
         }
         String declared = Edit.typeOf(column);
         return switch (declared) {

@@ -16,6 +16,7 @@ record Term(String sql, String type, String size) {
     static final String INTEGER = "BIGINT";
     static final String TEXT = "VARCHAR";
     static final String BOOLEAN = "BOOLEAN";
+    static final String INSTANT = "TIMESTAMP WITH TIME ZONE";
 
     /** No value, which fits every type. */
     static final Term EMPTY = new Term("NULL", "");

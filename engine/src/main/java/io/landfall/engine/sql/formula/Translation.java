@@ -66,7 +66,11 @@ record Translation(Columns columns, String subject, boolean holds) {
     }
 
     String text(Node node) {
-        return like(node, TEXT).asText();
+        return zone(node).local(like(node, TEXT)).asText();
+    }
+
+    Zone zone(Node node) {
+        return Zone.of(columns.file().scope(), List.of(node));
     }
 
     Term condition(Node node) {
@@ -96,7 +100,10 @@ record Translation(Columns columns, String subject, boolean holds) {
             }
             terms[at] = term;
         }
-        return List.of(terms);
+        Term instant =
+                Stream.of(terms).filter(term -> term.is(Term.INSTANT)).findAny().orElse(Term.EMPTY);
+        Zone zone = Zone.of(columns.file().scope(), nodes);
+        return Stream.of(terms).map(term -> zone.beside(term, instant)).toList();
     }
 
     Translation withoutHolding() {
@@ -204,9 +211,9 @@ record Translation(Columns columns, String subject, boolean holds) {
             return Term.EMPTY;
         }
         if (left.isTime() && right.isTime() && node.text().equals("-") && left.is("TIME") == right.is("TIME")) {
-            return new Term(
-                    "((epoch_us(" + left.sql() + ") - epoch_us(" + right.sql() + ")) / " + DAY_MICROS + ")",
-                    Term.DOUBLE);
+            String end = zone(node).beside(left, right).sql();
+            String start = zone(node).beside(right, left).sql();
+            return new Term("((epoch_us(" + end + ") - epoch_us(" + start + ")) / " + DAY_MICROS + ")", Term.DOUBLE);
         }
         if (left.is("DATE") && right.is("TIME") && node.text().equals("+")) {
             return new Term("(" + left.sql() + sign + right.sql() + ")", "TIMESTAMP");
