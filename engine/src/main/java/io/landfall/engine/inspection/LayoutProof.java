@@ -2,6 +2,7 @@ package io.landfall.engine.inspection;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.engine.layout.secondlook.DistantSums;
 import io.landfall.engine.layout.spelling.PathOrder;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.SliceBatch;
@@ -20,6 +21,7 @@ public final class LayoutProof {
     private final long rows;
     private final boolean isText;
     private final boolean isCharsetProven;
+    private final DistantSums sums = new DistantSums();
     private boolean hasBegun;
 
     LayoutProof(DatasetContract contract, LandedFile file, PathOrder path) {
@@ -63,7 +65,7 @@ public final class LayoutProof {
                 && typed.rejected().stream().noneMatch(row -> row.rule().equals("unique"))
                 && screen.isPlain(batch, typed)
                 && !contradictsPath(batch, typed)
-                && !(isText && new ValidRows(typed).raiseDoubt());
+                && !(isText && new ValidRows(typed).raiseDoubt(sums, rows));
     }
 
     private boolean contradictsPath(SliceBatch batch, TypedBatch typed) {

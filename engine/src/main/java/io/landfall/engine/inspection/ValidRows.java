@@ -3,6 +3,7 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.secondlook.DistantSums;
 import io.landfall.engine.layout.secondlook.ParsedRows;
 import io.landfall.engine.validation.ColumnVector;
 import io.landfall.engine.validation.TypedBatch;
@@ -13,7 +14,8 @@ import java.util.stream.IntStream;
 /** The valid rows of a batch, for the second look. */
 record ValidRows(TypedBatch batch) implements ParsedRows {
 
-    boolean raiseDoubt() {
+    /** Takes what was seen of the file so far, and the number of all its rows. */
+    boolean raiseDoubt(DistantSums sums, long rows) {
         boolean[] present = batch.context().present();
         List<Column> columns = batch.context().contract().columns();
         List<CellKind> kinds = IntStream.range(0, columns.size())
@@ -21,7 +23,9 @@ record ValidRows(TypedBatch batch) implements ParsedRows {
                         ? CellKind.of(columns.get(column).type())
                         : CellKind.EMPTY)
                 .toList();
-        return (batch.rowNumber(0) == 1 && beginsOddly(kinds)) || (batch.isLast() && endsOddly(kinds));
+        return (batch.rowNumber(0) == 1 && beginsOddly(kinds))
+                || (batch.isLast() && endsOddly(kinds))
+                || (rows > MAX_ROWS && DistantSums.covers(rows) && hasDistantSum(kinds, sums, batch.isLast()));
     }
 
     @Override

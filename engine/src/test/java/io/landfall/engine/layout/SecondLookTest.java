@@ -7,6 +7,7 @@ import io.landfall.contract.reading.Question;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,6 +43,20 @@ class SecondLookTest {
             })
     void recommendsLeavingOutSumsAndDerivedFigures(String body) throws IOException {
         assertThat(names(Reading.answered(SERIES, HEADER + body, 0))).isEqualTo("green black plum pear fig");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {300, 6_000})
+    void findsTheSumOfVeryManyRows(int count) throws IOException {
+        int[] amounts = new Random(count).ints(count, 10_000, 19_000).toArray();
+        String items =
+                IntStream.of(amounts).mapToObj(each -> "tea,2," + each + "\n").collect(Collectors.joining());
+        String sum = "shop," + 2 * count + "," + IntStream.of(amounts).sum() + "\n";
+
+        assertThat(Reading.answered(SERIES, HEADER + items + sum, 0).rows()).hasSize(count);
+        assertThat(Reading.answered(SERIES, HEADER + sum + items, 0).rows()).hasSize(count);
+        assertThat(Reading.of(SERIES, HEADER + items + "gold,2,987654321\n").notes())
+                .isEmpty();
     }
 
     @Test

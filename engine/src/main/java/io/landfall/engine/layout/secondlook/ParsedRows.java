@@ -48,6 +48,23 @@ public interface ParsedRows {
         return !SumRows.among(lines).isEmpty();
     }
 
+    /** Whether these rows, which follow those that {@code sums} has seen, may have a sum of very many rows. */
+    default boolean hasDistantSum(List<CellKind> kinds, DistantSums sums, boolean isLast) {
+        int[] fields = Figures.fields(kinds);
+        double[] values = new double[fields.length];
+        for (int row = 0; fields.length > 0 && row < size() && (isLast || sums.wantsMore()); row++) {
+            if (sums.wantsMore() || row == size() - 1) {
+                for (int column = 0; column < fields.length; column++) {
+                    values[column] = value(row, fields[column]);
+                }
+                if (sums.add(values)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Whether its last rows do. */
     default boolean endsOddly(List<CellKind> kinds) {
         int label = kinds.indexOf(CellKind.TEXT);

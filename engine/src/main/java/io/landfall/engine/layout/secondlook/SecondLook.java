@@ -34,7 +34,7 @@ public final class SecondLook {
     static final int MAX_ROWS = 250_000;
 
     /** Further rows are collected only if these raise a doubt. */
-    private static final int FIRST_ROWS = 5_000;
+    static final int FIRST_ROWS = 5_000;
 
     private final Frame frame;
     private final RowShape shape;
@@ -49,6 +49,8 @@ public final class SecondLook {
     private List<String> levels = List.of();
     private int limit = FIRST_ROWS;
     private boolean isCut;
+    private long rows;
+    private Row lastRow = new Row(0, List.of());
 
     private SecondLook(Frame frame, RowShape shape, Doubts doubts, MarkedRows marked) {
         this.marked = marked;
@@ -69,18 +71,12 @@ public final class SecondLook {
         Grid body = printed.without(whole);
         SecondLook look = new SecondLook(frame, shape, doubts, marked);
         Decisions provisional = doubts.decisions().provisional();
-        BodyRows.Sorted sorted = BodyRows.sort(
-                body,
-                frame,
-                shape,
-                provisional,
-                sampled,
-                new BodyRows.Review(
-                        marked.leftOut(),
-                        line -> marked.isData(line) || formLines.contains(line),
-                        look::add,
-                        look::addGroup,
-                        doubts.asks()));
+        BodyRows.Sorted sorted = look.watch(body, provisional, sampled, formLines);
+        if (!sampled && look.mayMissSum()) {
+            look = new SecondLook(frame, shape, doubts, marked);
+            look.limit = MAX_ROWS;
+            sorted = look.watch(body, provisional, sampled, formLines);
+        }
         if (formLines.isEmpty()) {
             look.judge();
         }
@@ -105,10 +101,36 @@ public final class SecondLook {
         return sorted;
     }
 
+    private BodyRows.Sorted watch(Grid body, Decisions provisional, boolean sampled, Set<Long> formLines)
+            throws IOException {
+        return BodyRows.sort(
+                body,
+                frame,
+                shape,
+                provisional,
+                sampled,
+                new BodyRows.Review(
+                        marked.leftOut(),
+                        line -> marked.isData(line) || formLines.contains(line),
+                        this::add,
+                        this::addGroup,
+                        doubts.asks()));
+    }
+
+    /** Whether a row may be the sum of more rows than were collected. */
+    private boolean mayMissSum() {
+        DistantSums sums = new DistantSums();
+        return isCut
+                && DistantSums.covers(rows)
+                && Stream.concat(lines.stream(), Stream.of(figures.of(lastRow)))
+                        .anyMatch(line -> sums.add(line.values()));
+    }
+
     private void add(Row row) {
         if (marked.isData(row.line())) {
             return;
         }
+        lastRow = row;
         block.add(row);
         sparse.add(row);
         collect(row, false);
@@ -121,6 +143,7 @@ public final class SecondLook {
     }
 
     private void collect(Row row, boolean isGroup) {
+        rows++;
         if (!isCut && lines.size() == FIRST_ROWS && isDoubtful()) {
             limit = MAX_ROWS;
         }
