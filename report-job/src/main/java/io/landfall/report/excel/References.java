@@ -1,17 +1,18 @@
 package io.landfall.report.excel;
 
+import io.landfall.contract.message.Message;
 import io.landfall.report.excel.RowLayout.Copy;
 import io.landfall.report.excel.RowLayout.Repetition;
 import io.landfall.report.excel.RowLayout.Run;
-import java.util.ArrayDeque;
+import io.landfall.report.form.ReportRefusedException;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.poi.ss.util.CellReference;
@@ -20,7 +21,7 @@ import org.apache.poi.ss.util.CellReference;
 final class References {
     private static final Pattern TOKEN = Pattern.compile("""
             "[^"]*+" | \\[[^\\]]*+]
-            | (?<function>[\\p{L}\\d_.]*+)\\( | \\)
+            | (?<function>[\\p{L}\\d_.]*+)\\( | \\) | , | \\{[^}]*+}
             | (?<sheet>(?:'[^']*+')++! | [\\p{L}\\d_.]++!)?
               (?: (?<left>\\$?[A-Z]{1,3}\\$? | \\$?(?=\\d++:)) (?<top>\\d{1,7})
                   (?: :(?<right>\\$?[A-Z]{0,3}\\$?) (?<bottom>\\d{1,7}) )? (?![\\p{L}\\d_.])
@@ -43,9 +44,10 @@ final class References {
         this.own = own;
     }
 
-    /** The formula of a cell. */
-    String inCell(String formula, Copy row, int column) {
-        return rewrite(formula, (reference, function) -> {
+    /** The formula of a cell, which has a place in the template. */
+    String inCell(String formula, Copy row, int column, Supplier<String> place) {
+        RangeCalls calls = new RangeCalls();
+        String text = rewrite(formula, calls, (reference, function) -> {
             RowLayout layout = layout(reference);
             List<Repetition> within = layout.equals(own) ? row.within() : List.of();
             boolean isAbove = reference
@@ -58,42 +60,88 @@ final class References {
                 return reference.group("left") + row.index(); // as if filled down: a number or a balance goes on
             }
             if (!within.isEmpty() && isRunning(reference)) {
-                int first = layout.first(top(reference), within.subList(0, within.size() - 1));
-                return range(reference, new Run(first, layout.last(bottom(reference), within)));
+                return running(reference, function, within, calls);
             }
-            return AGGREGATES.contains(function) ? arguments(reference, function, within) : moved(reference, within);
+            if (reference.group("right") == null && !AGGREGATES.contains(function)) {
+                return moved(reference, within);
+            }
+            List<Run> runs = layout.runs(top(reference), bottom(reference), around(reference, within));
+            return AGGREGATES.contains(function) ? arguments(reference, function, runs) : whole(reference, runs, calls);
         });
+        calls.wrong().ifPresent(function -> {
+            throw new ReportRefusedException(
+                    Message.of("form.rows-between").with("cell", place.get()).with("function", function));
+        });
+        return text;
+    }
+
+    private String running(Matcher reference, String function, List<Repetition> within, RangeCalls calls) {
+        RowLayout layout = layout(reference);
+        int last = layout.last(bottom(reference), within);
+        List<Run> all = layout.runs(top(reference), bottom(reference), within.subList(0, within.size() - 1));
+        List<Run> runs = all.stream()
+                .takeWhile(run -> run.first() <= last || run.equals(all.get(0)))
+                .map(run -> new Run(run.first(), Math.min(last, run.last())))
+                .toList();
+        return AGGREGATES.contains(function) && hasValuesBetween(reference, runs)
+                ? arguments(reference, function, runs)
+                : whole(reference, runs, calls);
+    }
+
+    /** One range from the first run to the last. */
+    private String whole(Matcher reference, List<Run> runs, RangeCalls calls) {
+        String whole = range(
+                reference,
+                new Run(runs.get(0).first(), runs.get(runs.size() - 1).last()));
+        calls.range(whole, runs, ranges(reference, runs), hasValuesBetween(reference, runs));
+        return whole;
+    }
+
+    private boolean hasValuesBetween(Matcher reference, List<Run> runs) {
+        int left = CellReference.convertColStringToIndex(reference.group("left").replace("$", ""));
+        int right =
+                CellReference.convertColStringToIndex(reference.group("right").replace("$", ""));
+        return layout(reference).hasValuesBetween(runs, left, right < 0 ? Integer.MAX_VALUE : right);
     }
 
     /** A formula or range outside the cells, such as the print area. */
     String outside(String formula) {
-        return rewrite(formula, (reference, function) -> moved(reference, List.of()));
+        return rewrite(formula, new RangeCalls(), (reference, function) -> moved(reference, List.of()));
     }
 
     /** Ranges that cover all copies of their cells, and no others. */
     String allCopies(String ranges, String separator) {
-        return rewrite(ranges, (reference, function) -> String.join(separator, runs(reference, List.of())));
+        return rewrite(ranges, new RangeCalls(), (reference, function) -> {
+            List<Run> runs = layout(reference).runs(top(reference), bottom(reference), List.of());
+            return String.join(separator, ranges(reference, runs));
+        });
     }
 
     /** The function is that of which the reference is a whole argument; empty if there is none. */
-    private static String rewrite(String formula, BiFunction<Matcher, String, String> change) {
-        Deque<String> functions = new ArrayDeque<>();
-        StringBuilder result = new StringBuilder();
+    private static String rewrite(String formula, RangeCalls calls, BiFunction<Matcher, String, String> change) {
         Matcher token = TOKEN.matcher(formula);
+        int done = 0;
         while (token.find()) {
+            calls.text().append(formula, done, token.start());
+            done = token.end();
+            String text = token.group();
             if (token.group("function") != null) {
-                functions.push(token.group("function").toUpperCase(Locale.ROOT));
-            } else if (token.group().equals(")")) {
-                functions.poll();
+                calls.begin(token.group("function").toUpperCase(Locale.ROOT));
+            } else if (text.equals(")")) {
+                calls.end();
+            } else if (text.equals(",")) {
+                calls.nextArgument();
             } else if (token.group("top") != null) {
-                boolean isArgument = !functions.isEmpty()
+                boolean isArgument = !calls.function().isEmpty()
                         && formula.substring(0, token.start()).matches("(?s).*[(,]\\s*")
                         && formula.substring(token.end()).matches("(?s)\\s*[),].*");
-                token.appendReplacement(
-                        result, Matcher.quoteReplacement(change.apply(token, isArgument ? functions.getFirst() : "")));
+                text = change.apply(token, isArgument ? calls.function() : "");
+            } else if (!text.matches("(?s)[\"\\d].*|TRUE|FALSE")) {
+                calls.unknownRange();
             }
+            calls.text().append(text);
         }
-        return token.appendTail(result).toString();
+        return calls.text().append(formula, done, formula.length()).toString();
     }
 
     /** Such as {@code D$5:D5}. */
@@ -128,8 +176,8 @@ final class References {
         return isFixed && isOwnCopy ? within.subList(0, within.size() - 1) : within;
     }
 
-    private String arguments(Matcher reference, String function, List<Repetition> within) {
-        List<String> runs = runs(reference, around(reference, within));
+    private static String arguments(Matcher reference, String function, List<Run> rows) {
+        List<String> runs = ranges(reference, rows);
         if (runs.size() <= MAX_ARGUMENTS || !Set.of("SUM", "MIN", "MAX").contains(function)) {
             return String.join(",", runs);
         }
@@ -141,10 +189,8 @@ final class References {
         return String.join(",", parts);
     }
 
-    private List<String> runs(Matcher reference, List<Repetition> within) {
-        return layout(reference).runs(top(reference), bottom(reference), within).stream()
-                .map(run -> range(reference, run))
-                .toList();
+    private static List<String> ranges(Matcher reference, List<Run> runs) {
+        return runs.stream().map(run -> range(reference, run)).toList();
     }
 
     private static String range(Matcher reference, Run rows) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 
@@ -105,6 +106,17 @@ final class RowLayout {
         }
         runs.add(new Run(begin, last));
         return runs;
+    }
+
+    /** Whether the rows between some runs have values in these columns. */
+    boolean hasValuesBetween(List<Run> runs, int left, int right) {
+        return IntStream.range(1, runs.size())
+                .flatMap(at -> IntStream.range(
+                        runs.get(at - 1).last() + 1, runs.get(at).first()))
+                .mapToObj(copies::get)
+                .filter(copy -> !copy.isLeftOut())
+                .flatMap(copy -> copy.origin().values().stream())
+                .anyMatch(column -> column >= left && column <= right);
     }
 
     private boolean isInterrupted(int from, int to, List<Repetition> within) {

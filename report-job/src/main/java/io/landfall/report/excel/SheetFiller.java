@@ -114,7 +114,8 @@ final class SheetFiller {
     }
 
     private void formula(XSSFCell origin, XSSFCell cell, Copy copy) {
-        String text = references.inCell(origin.getCellFormula(), copy, cell.getColumnIndex());
+        String text = references.inCell(
+                origin.getCellFormula(), copy, cell.getColumnIndex(), () -> ExcelTemplate.place(origin));
         if (text.length() > MAX_FORMULA_LENGTH) {
             throw new ReportRefusedException(Message.of("form.long-formula").with("cell", ExcelTemplate.place(origin)));
         }

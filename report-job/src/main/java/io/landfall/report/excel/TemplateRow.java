@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param texts of its cells with marks or placeholders, by column, without the marks that belong to the row
  * @param marks those that have no counterpart in their own cell, from left to right
  * @param hasOnlyMarks whether it has such marks and nothing else
+ * @param values the columns with a number, formula or placeholder
  */
-record TemplateRow(int index, Map<Integer, String> texts, List<Mark> marks, boolean hasOnlyMarks) {
+record TemplateRow(int index, Map<Integer, String> texts, List<Mark> marks, boolean hasOnlyMarks, List<Integer> values) {
 
     static List<TemplateRow> of(XSSFSheet sheet) {
         int last = sheet.getLastRowNum();
@@ -62,13 +63,19 @@ record TemplateRow(int index, Map<Integer, String> texts, List<Mark> marks, bool
             texts.put(cell.getColumnIndex(), text.toString());
             isBlank &= text.toString().isBlank();
         }
-        return new TemplateRow(index, texts, marks, isBlank && !marks.isEmpty());
+        List<Integer> values = cells.stream()
+                .filter(cell -> cell.getCellType() == CellType.NUMERIC
+                        || cell.getCellType() == CellType.FORMULA
+                        || texts.getOrDefault(cell.getColumnIndex(), "").contains("{{"))
+                .map(XSSFCell::getColumnIndex)
+                .toList();
+        return new TemplateRow(index, texts, marks, isBlank && !marks.isEmpty(), values);
     }
 
     TemplateRow withoutMark(int place) {
         List<Mark> rest = new ArrayList<>(marks);
         rest.remove(place);
-        return new TemplateRow(index, texts, rest, hasOnlyMarks);
+        return new TemplateRow(index, texts, rest, hasOnlyMarks, values);
     }
 
     /** The query for whose rows it is repeated: the first one it names that no section around it is about. */

@@ -114,6 +114,25 @@ class ExcelReportTest {
     }
 
     @Test
+    void conditionalAndRunningSumsSkipTheRowsBetween() throws IOException {
+        write(
+                sheet,
+                "{{#shops}}{{items.shop}}|{{items.amount}}",
+                "{{shops.shop}}|=SUM(B1:B1)|=SUM(B$2:B2)|{{/shops}}",
+                "=2*SUMIF(A1:A1,\"North\",B1:B1)|=COUNTIF(B1:B1,\">\"&MIN(B1:B1,20))|=SUMPRODUCT(B1:B1,B1:B1)"
+                        + "|=SUMIFS(B1:B1,A1:A1,\"North\",B1:B1,\">10\")|=VLOOKUP(\"South\",A1:B1,2,FALSE)");
+
+        assertThat(lines(filled().getSheetAt(0))).endsWith("South|60|100|", "80|2|4600|30|60");
+    }
+
+    @Test
+    void refusesAFunctionThatCannotSkipSubtotals() {
+        write(sheet, "{{#shops}}{{items.amount}}", "=SUM(A1:A1)|{{/shops}}", "=LARGE(A1:A1,2)");
+
+        assertThatThrownBy(this::filled).hasMessageContainingAll("LARGE", "A3", "subtotals");
+    }
+
+    @Test
     void addsTheSubtotalsOfMoreGroupsThanAFunctionHasArguments() throws IOException {
         write(sheet, "{{#many}}{{many.n}}", "=A1*2|{{/many}}", "=SUM(A2)");
         assertThat(lines(filled().getSheetAt(0))).last().isEqualTo(Integer.toString(300 * 301));
