@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFTableRow;
@@ -225,6 +226,36 @@ class OneTotalTest {
                 .run(all("own"));
         assertThat(DocumentTexts.docx(DocumentTexts.of(folder, (ReportOutcome.Ready) outcome, "docx")))
                 .contains("The figures of «Quantity» mix different currencies or units (200 Kg.; 7 pcs).");
+    }
+
+    @Test
+    void anOwnFormSaysWhatItsSumLacksOrMixes() throws IOException {
+        history.apply(TestHistory.CONTRACT
+                .replace("businessName: Item", "businessName: Unit")
+                .replace("table-totals, columns: {time: ordered}", "own, columns: {amount: price}"));
+        history.reject(1);
+        history.accept(
+                "1.csv",
+                1,
+                "North",
+                "2026-02-10T12:00",
+                IntStream.rangeClosed(0, 200)
+                        .mapToObj(n -> "'box of " + n + "', 1, " + (n < 2 ? "-1e15" : "9e14"))
+                        .toArray(String[]::new));
+        TestWarehouse.form(
+                folder.resolve("forms/own"),
+                "title: A\ncolumns: {amount: {type: number}}",
+                "SELECT remark AS number FROM mixed_units");
+
+        ReportOutcome outcome = history.warehouse()
+                .job(TestSpark.SPARK, folder, folder.resolve("forms"), folder)
+                .run(all("own"));
+        assertThat(String.join(
+                        "\n", DocumentTexts.docx(DocumentTexts.of(folder, (ReportOutcome.Ready) outcome, "docx"))))
+                .contains("more than 200 units", "lack 2 values of 10^15", "Lacks the rejected rows of: 1.csv");
+        assertThat(built(List.of("_sender"), QUANTITY))
+                .anyMatch(line -> line.startsWith("«Quantity» has no total"))
+                .doesNotContain("North|201");
     }
 
     private static byte[] utf8(String text) {

@@ -56,6 +56,7 @@ final class TestHistory {
     private final TestWarehouse warehouse;
     private DatasetContract contract;
     private long number;
+    private int rejected;
 
     TestHistory(Path folder, String yaml) throws IOException {
         this.folder = folder;
@@ -74,6 +75,11 @@ final class TestHistory {
         contract = ContractReader.read("stock.odcs.yaml", document);
         write(Layout.contract("stock", contract.sha256()), document);
         return contract;
+    }
+
+    /** Each later file has so many rejected rows. */
+    void reject(int rows) {
+        rejected = rows;
     }
 
     TestWarehouse warehouse() {
@@ -97,7 +103,7 @@ final class TestHistory {
                         0,
                         0,
                         1,
-                        new RowCounts(rows.length, rows.length, 0, 0),
+                        new RowCounts(rows.length + rejected, rows.length, rejected, 0),
                         Map.of(),
                         List.of(new Part(Part.Kind.CURATED, part, rows.length, 0)))))
                 .build();

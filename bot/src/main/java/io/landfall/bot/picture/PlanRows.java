@@ -51,7 +51,7 @@ final class PlanRows implements PlanTotals.Terms {
             Measure measure = rules.measure(column);
             List<Map.Entry<String, BigDecimal>> sums = rows.table().sumsByUnit(measure, this.condition);
             units.add(rules.units(sums));
-            if (sums.size() > UnitTotals.MAX_UNITS && rules.declaresUnits(measure)) {
+            if (sums.size() > UnitTotals.MAX_UNITS) {
                 withoutTotal.add(column);
             }
         }

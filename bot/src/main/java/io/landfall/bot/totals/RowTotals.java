@@ -66,7 +66,7 @@ public final class RowTotals {
         this.table = table;
         this.condition = condition;
         this.time = table.time(time);
-        this.refusal = sums.size() > UnitTotals.MAX_UNITS && rules.declaresUnits(wanted)
+        this.refusal = sums.size() > UnitTotals.MAX_UNITS
                 ? Optional.of(Message.of("totals.many-units")
                         .with("column", rules.contract().titleOf(wanted.column()))
                         .with("max", UnitTotals.MAX_UNITS))

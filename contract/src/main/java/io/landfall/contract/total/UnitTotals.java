@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** The sum of a column for each currency or unit of its rows. Spellings that differ only in case, spaces and points are one unit;
  * a point between digits counts. */
 public record UnitTotals(List<Part> parts) {
-    /** A column with more values than there are currencies holds something else. Queries need to read only one more. */
+    /** A number with more units than there are currencies has no total. Queries need to read only one more. */
     public static final int MAX_UNITS = 200;
 
     /** Of a column that has one unit. */

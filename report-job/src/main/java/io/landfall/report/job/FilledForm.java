@@ -13,7 +13,6 @@ import io.landfall.report.xlsx.WorkbookReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -61,11 +60,9 @@ public record FilledForm(
         ExcelReport excel = new ExcelReport(template.get(), queries, formats, language, office);
         byte[] workbook = excel.fill(
                 title,
-                () -> queries.hasReadRemarks()
-                        ? List.of()
-                        : queries.remarks().stream()
-                                .map(remark -> remark.in(language))
-                                .toList());
+                () -> queries.unreadRemarks().stream()
+                        .map(remark -> remark.in(language))
+                        .toList());
         return new FilledForm(
                 title,
                 fileName.isEmpty() ? title : fileName,

@@ -34,10 +34,10 @@ final class Figures {
         this.rows = rows;
     }
 
-    /** One for each unit; none if the contract declares units, and the rows have too many. */
+    /** One for each unit; none if the rows have too many. */
     Stream<Figure> of(Measure measure) {
         List<Map.Entry<String, BigDecimal>> sums = sums(measure);
-        if (sums.size() > UnitTotals.MAX_UNITS && rules.declaresUnits(measure)) {
+        if (sums.size() > UnitTotals.MAX_UNITS) {
             return Stream.empty();
         }
         UnitTotals units = rules.units(sums);

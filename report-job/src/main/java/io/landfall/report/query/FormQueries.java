@@ -8,6 +8,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.spark.FastDays;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.AnalysisException;
 import org.apache.spark.sql.Dataset;
@@ -139,9 +141,13 @@ public final class FormQueries implements Results {
         return tables.omitted().stream().map(ReportRows.Omitted::remark).toList();
     }
 
-    /** Whether the template or one of its queries has read the table with the {@link #remarks}. */
-    public synchronized boolean hasReadRemarks() {
-        return views.containsKey(ReportTables.OMITTED);
+    /** What must stand at the end of a filled form, since it has read no table that says so. */
+    public synchronized List<Message> unreadRemarks() {
+        List<Message> unread = new ArrayList<>(views.containsKey(ReportTables.OMITTED) ? List.of() : remarks());
+        if (Stream.of("files", "rejects", "warnings").noneMatch(views::containsKey)) {
+            new ReportRemarks(source, List.of()).rejected().ifPresent(unread::add);
+        }
+        return unread;
     }
 
     /** Some mistakes show only when Spark computes rows; they are named with their file like the others. */

@@ -55,9 +55,16 @@ final class ReportRemarks {
                         remarks.oldLookups(source.comparedDays(), columns).stream(),
                         remarks.corrected(days).stream())
                 .flatMap(Function.identity())
-                // A report counts its rejected rows among the omitted ones.
                 .filter(remark -> remark.kind() != Remark.Kind.REJECTED)
                 .toList();
+    }
+
+    /** It is not among {@link #all}, since most forms list rejected rows themselves. */
+    Optional<Message> rejected() {
+        return remarks.on(source.days(), List.of()).stream()
+                .filter(remark -> remark.kind() == Remark.Kind.REJECTED)
+                .map(Remark::text)
+                .findFirst();
     }
 
     /** No remark makes up for a figure in km/h that is labelled m/s. */

@@ -57,6 +57,9 @@ final class ReportRows {
     private static final String JOINED_TIME = "_time";
     private static final String KEY_TEXT = "_key";
 
+    /** A floating-point number of this size does not fit the decimal that it becomes. */
+    private static final double TOO_LARGE = 1e15;
+
     private final ReportSource source;
     private final MarkedRows ofFiles;
     private final MarkedRows ofDays;
@@ -148,22 +151,7 @@ final class ReportRows {
 
     /** Counts the rows that a reader of the files would miss, except those of other days, and adds the remarks on totals. */
     List<Omitted> omitted() {
-        List<Omitted> omitted = new ArrayList<>();
-        if (needsDates()) {
-            Column time = source.column(TIME).orElseThrow();
-            Column day = source.column(DATE)
-                    .filter(date -> time.type() instanceof ColumnType.Time)
-                    .orElse(time);
-            long count = ofFiles.current()
-                    .filter(col(time.name()).isNull().or(col(day.name()).isNull()))
-                    .count();
-            omitted.add(new Omitted(
-                    "undated",
-                    count,
-                    Message.of("omitted.undated")
-                            .with("count", count)
-                            .with("column", new Labels(source).of(day).title())));
-        }
+        List<Omitted> omitted = new ArrayList<>(unusable());
         if (ofDays.hasMarks()) {
             long count = ofDays.replaced().count();
             omitted.add(new Omitted(
@@ -185,6 +173,54 @@ final class ReportRows {
                                 .map(remark ->
                                         new Omitted(remark.kind().name().toLowerCase(Locale.ROOT), 0, remark.text())))
                 .toList();
+    }
+
+    /** Rows without a date, and numbers that are too large. Most reports have neither, which one pass shows. */
+    private List<Omitted> unusable() {
+        List<Column> floats = source.form().file().columns().entrySet().stream()
+                .filter(role -> role.getValue().type() == Kind.NUMBER)
+                .flatMap(role -> source.column(role.getKey()).stream())
+                .filter(column -> column.type() instanceof ColumnType.Float64)
+                .distinct()
+                .toList();
+        Optional<Column> time = source.column(TIME).filter(any -> needsDates());
+        Optional<Column> day = time.map(clock -> source.column(DATE)
+                .filter(date -> clock.type() instanceof ColumnType.Time)
+                .orElse(clock));
+        Optional<org.apache.spark.sql.Column> undated = Stream.concat(time.stream(), day.stream())
+                .map(column -> col(column.name()).isNull())
+                .reduce(org.apache.spark.sql.Column::or);
+        Optional<org.apache.spark.sql.Column> either = Stream.concat(
+                        undated.stream(), floats.stream().map(ReportRows::isTooLarge))
+                .reduce(org.apache.spark.sql.Column::or);
+        if (either.isEmpty() || ofFiles.current().filter(either.get()).count() == 0) {
+            return List.of();
+        }
+        Labels labels = new Labels(source);
+        List<Omitted> omitted = new ArrayList<>();
+        if (day.isPresent()) {
+            long count = ofFiles.current().filter(undated.orElseThrow()).count();
+            Message remark = Message.of("omitted.undated")
+                    .with("count", count)
+                    .with("column", labels.of(day.get()).title());
+            omitted.add(new Omitted("undated", count, remark));
+        }
+        for (Column column : floats) {
+            long count = currentWith("_large", isTooLarge(column))
+                    .filter(col("_large"))
+                    .count();
+            Message remark = Message.of("omitted.large")
+                    .with("count", count)
+                    .with("column", labels.of(column).title());
+            omitted.add(new Omitted("large", count, remark));
+        }
+        return omitted;
+    }
+
+    /** Plain comparisons let Spark pass over row groups. It orders NaN above all numbers. */
+    private static org.apache.spark.sql.Column isTooLarge(Column column) {
+        org.apache.spark.sql.Column value = col(column.name());
+        return value.between(TOO_LARGE, Double.POSITIVE_INFINITY).or(value.leq(-TOO_LARGE));
     }
 
     /** Keys are compared first, since a row of another file or day can replace one of the report. */

@@ -162,9 +162,11 @@ final class SummedRows {
         return micros;
     }
 
-    /** The units of a column in the rows of the report. */
-    UnitTotals countedUnits(Column number) {
-        return rules.units(new Figures(rules, current()).sums(rules.measure(number.name())));
+    /** The units of a column in the rows of the report; empty if they are too many. */
+    Optional<UnitTotals> countedUnits(Column number) {
+        return Optional.of(new Figures(rules, current()).sums(rules.measure(number.name())))
+                .filter(sums -> sums.size() <= UnitTotals.MAX_UNITS)
+                .map(rules::units);
     }
 
     private Dataset<Row> current() {

@@ -109,8 +109,13 @@ final class TotalTables {
 
     /** It gives the plain sum of each unit only if that is the column's total. */
     private Optional<Message> warning(Column column) {
-        UnitTotals units = rows.countedUnits(column);
+        Optional<UnitTotals> counted = rows.countedUnits(column);
         String title = new Labels(source).of(column).title();
+        if (counted.isEmpty()) {
+            return Optional.of(
+                    Message.of("totals.many-units").with("column", title).with("max", UnitTotals.MAX_UNITS));
+        }
+        UnitTotals units = counted.get();
         return switch (source.rules().measure(column.name()).summary()) {
             case SUM, NONE -> units.warning(title);
             case FIRST, LAST, MEAN ->

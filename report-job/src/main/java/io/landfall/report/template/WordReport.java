@@ -1,5 +1,6 @@
 package io.landfall.report.template;
 
+import io.landfall.contract.message.Message;
 import io.landfall.report.document.Chart;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ReportSource;
@@ -73,8 +74,12 @@ public final class WordReport implements AutoCloseable {
                 source.form().file().title().in(language),
                 source.form().file().fileName().in(language));
         report.remarks.addAll(remarks);
-        if (!queries.hasReadRemarks()) {
-            remarks.forEach(report::append);
+        for (Message remark : queries.unreadRemarks()) {
+            String text = remark.in(language);
+            report.append(text);
+            if (!remarks.contains(text)) {
+                report.remarks.add(text);
+            }
         }
         return report;
     }

@@ -180,11 +180,6 @@ public final class TotalRules {
                         && form().filter(form -> form.takesFirst(unit)).isPresent();
     }
 
-    /** Whether the contract names the columns of a number's unit. A guessed one with too many values is ignored. */
-    public boolean declaresUnits(Measure measure) {
-        return form().isPresent() || contract.overview().summaries().per().containsKey(measure.column());
-    }
-
     /** How any column of numbers is summarised. */
     public Measure measure(String column) {
         Summaries declared = contract.overview().summaries();

@@ -48,7 +48,7 @@ public record Figure(Measure measure, String unit, Optional<BigDecimal> total, M
                                         .filter(bySpelling::containsKey)
                                         .map(bySpelling::get)
                                         .toList())));
-            } else if (bySpelling.size() <= UnitTotals.MAX_UNITS || !rules.declaresUnits(measure)) {
+            } else if (bySpelling.size() <= UnitTotals.MAX_UNITS) {
                 figures.add(of(rules, measure, "", bySpelling.values()));
             }
         }

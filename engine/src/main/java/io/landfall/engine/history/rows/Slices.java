@@ -100,11 +100,6 @@ final class Slices {
         TotalRules rules = TotalRules.of(shape.rules().contract());
         List<UnitTotals.Part> parts =
                 rules.units(List.copyOf(byUnit.entrySet())).parts();
-        if (parts.isEmpty() && rules.form().isEmpty()) {
-            // With so many values, the column holds something other than units.
-            parts = List.of(new UnitTotals.Part(
-                    List.of(""), byUnit.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add)));
-        }
         return parts.stream()
                 .filter(part -> part.total().signum() != 0
                         && !rules.neverAdds(part.spellings().get(0)))
