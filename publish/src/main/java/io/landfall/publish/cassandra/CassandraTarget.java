@@ -75,7 +75,7 @@ public final class CassandraTarget implements Target {
     }
 
     @Override
-    public Wanted wants(Dataset dataset) {
+    public Wanted wants(Dataset dataset) throws UnpublishableException {
         Optional<KeyTable> table = dataset.rules().cassandra();
         if (table.isEmpty()) {
             return Wanted.NONE;
@@ -90,12 +90,25 @@ public final class CassandraTarget implements Target {
                 .execute("SELECT rules FROM landfall_datasets WHERE dataset = ?", dataset.name())
                 .one();
         if (before == null || !now.equals(before.getString(0))) {
+            requireOwnTable(dataset.name(), table.get().table());
             CassandraFiles listed = new CassandraFiles(session(), dataset.name());
             listed.all().forEach(file -> listed.put(file.with(false)));
             session().execute("INSERT INTO landfall_datasets (dataset, rules) VALUES (?, ?)", dataset.name(), now);
             return Wanted.ALL;
         }
         return Wanted.MISSING;
+    }
+
+    /** Two datasets would overwrite and remove each other's keys. Those that shared a table under an earlier release go on. */
+    private void requireOwnTable(String dataset, String table) throws UnpublishableException {
+        List<String> owners = session().execute("SELECT dataset, rules FROM landfall_datasets").all().stream()
+                .filter(row -> String.valueOf(row.getString(1)).contains("[table=" + table + ","))
+                .map(row -> String.valueOf(row.getString(0)))
+                .toList();
+        if (!owners.isEmpty() && !owners.contains(dataset)) {
+            throw new UnpublishableException(
+                    Message.of("publish.taken-table").with("table", table).with("dataset", owners.get(0)));
+        }
     }
 
     @Override

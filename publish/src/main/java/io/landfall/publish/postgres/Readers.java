@@ -1,7 +1,9 @@
 package io.landfall.publish.postgres;
 
+import io.landfall.contract.text.Sha256;
 import io.landfall.publish.targets.Queries;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,6 +20,9 @@ final class Readers {
     private static final Logger LOG = LoggerFactory.getLogger(Readers.class);
     private static final String ALL = "landfall_reader";
     private static final String SOME = "landfall_some";
+
+    /** PostgreSQL cuts longer names. */
+    private static final int MAX_NAME_LENGTH = 63;
 
     private final Connection connection;
 
@@ -82,10 +87,23 @@ final class Readers {
     void allow(String dataset, String table) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             if (mayMakeRoles(statement)) {
-                String role = "read_" + dataset.replace('-', '_');
+                String role = role(statement, dataset);
                 makeRole(statement, role, " IN ROLE " + SOME);
                 statement.execute("GRANT SELECT ON landfall." + Queries.quoted(table) + " TO " + Queries.quoted(role));
             }
         }
+    }
+
+    /** A name that is too long ends with a hash, unless an earlier release gave the dataset's tables to the name that was cut. */
+    private String role(Statement statement, String dataset) throws SQLException {
+        String role = "read_" + dataset.replace('-', '_');
+        String isInUse = "EXISTS (SELECT FROM landfall.tables WHERE dataset = '" + dataset
+                + "' AND has_table_privilege(to_regrole('" + role
+                + "'), to_regclass('landfall.' || quote_ident(name)), 'SELECT'))";
+        if (role.length() <= MAX_NAME_LENGTH || is(statement, isInUse)) {
+            return role;
+        }
+        String hash = "_" + Sha256.hex(dataset.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
+        return role.substring(0, MAX_NAME_LENGTH - hash.length()) + hash;
     }
 }

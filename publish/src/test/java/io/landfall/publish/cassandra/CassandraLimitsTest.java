@@ -3,6 +3,7 @@ package io.landfall.publish.cassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.Row;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.publish.ChangesFixture;
@@ -81,6 +82,21 @@ class CassandraLimitsTest extends ChangesFixture {
                     .as("step %d", step)
                     .containsExactlyInAnyOrderElementsOf(counting());
         }
+    }
+
+    @Test
+    void refusesTheTableOfAnotherDataset() throws Exception {
+        publish(1, "{cassandra: {table: taken}}");
+        add("a.csv", "1::BIGINT AS n");
+        assertThat(problems()).isEmpty();
+        for (Row own : session.execute("SELECT rules FROM landfall_datasets WHERE dataset = 'wells-north'")) {
+            session.execute("INSERT INTO landfall_datasets (dataset, rules) VALUES ('zinc', ?)", own.getString(0));
+        }
+        session.execute("DELETE FROM landfall_datasets WHERE dataset = 'wells-north'");
+        add("b.csv", "2::BIGINT AS n");
+
+        assertThat(problems()).singleElement().asString().contains("taken belongs to the dataset zinc");
+        assertThat(select("SELECT n FROM taken")).hasSize(1);
     }
 
     @Test

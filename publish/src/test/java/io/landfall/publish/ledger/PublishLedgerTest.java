@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -424,6 +425,26 @@ class PublishLedgerTest extends PublishedRowsFixture {
                     .hasMessageContaining("permission denied");
         }
         assertThat(read("SELECT name FROM landfall.files ORDER BY 1")).containsExactly("a.csv", "b.csv");
+    }
+
+    @Test
+    void datasetsWithLongSimilarNamesHaveRolesOfTheirOwn() throws Exception {
+        String stem = "r".repeat(58);
+        for (String dataset : List.of(stem, stem + "a", stem + "b")) {
+            FileRef file = new FileRef(dataset, FileRef.idOf(dataset, "a.csv"), 1, "a.csv");
+            seal(file, rows(file, "1 AS n"));
+        }
+        round();
+
+        List<String> seen = new ArrayList<>();
+        try (Connection owner = connect(PostgresServer.OWNER);
+                Statement statement = owner.createStatement()) {
+            for (String role : values(statement, "SELECT rolname FROM pg_roles WHERE rolname LIKE 'read_rrr%'")) {
+                statement.execute("SET ROLE " + role);
+                seen.addAll(values(statement, "SELECT string_agg(dataset, ' ') FROM landfall.files"));
+            }
+        }
+        assertThat(seen).containsExactlyInAnyOrder(stem, stem + "a", stem + "b");
     }
 
     @Test
