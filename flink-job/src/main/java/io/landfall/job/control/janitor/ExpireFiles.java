@@ -27,6 +27,7 @@ import io.landfall.job.unusual.ComparisonLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,10 @@ final class ExpireFiles {
         KeepRules keep = contract.arrival().keep();
         Optional<Instant> rows = keep.rows().map(now::minus);
         if (rows.isPresent()) {
+            // The publisher needs the keys of expired rows to remove them from Cassandra, so they stay for one sweep.
+            Instant removed = contract.arrival().publish().cassandra().isPresent()
+                    ? Collections.min(List.of(rows.get(), hdfs.ledger().keptSince(dataset)))
+                    : rows.get();
             if (!sweep.isDryRun()) {
                 end(dataset, rows.get(), now, sweep);
             }
@@ -62,7 +67,7 @@ final class ExpireFiles {
                                             || (!sweep.isDryRun() && version.status() != Decision.Status.ERASED))
                                     .map(version -> version.stored().unit())
                                     .collect(Collectors.toSet()));
-            parts("curated/" + dataset, dataset, rows.get(), needed, sweep);
+            parts("curated/" + dataset, dataset, removed, needed, sweep);
             parts(Layout.TABLES + "/" + dataset, dataset, rows.get(), needed, sweep);
         }
         Optional<Duration> rejects = keep.rejects();

@@ -86,6 +86,22 @@ class ExpireFilesTest {
     }
 
     @Test
+    void leavesThePublisherOneSweepToReadTheKeysForCassandra() throws IOException {
+        String yaml = new String(document(), StandardCharsets.UTF_8)
+                .replace("schema:", "  - {property: landfall.publish, value: {cassandra: {table: t}}}\nschema:")
+                .replace("number", "integer, required: true, primaryKey: true");
+        DatasetContract keyed = ContractReader.read("readings.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8));
+        String part = Layout.curated(sealed("old.csv", 40), DAY, 0);
+
+        new ExpireFiles(hdfs).expire(keyed, NOW, new Sweep(false));
+        assertThat(counting()).isEmpty();
+        assertThat(exists(part)).isTrue();
+
+        new ExpireFiles(hdfs).expire(keyed, NOW.plus(Duration.ofDays(1)), new Sweep(false));
+        assertThat(exists(part)).isFalse();
+    }
+
+    @Test
     void keepsTheRowsOfAWithdrawnFileForItsUndo() throws IOException {
         UnitRef old = sealed("old.csv", 40);
         FileRef next = new FileRef("readings", old.file().fileId(), 2, "old.csv");
