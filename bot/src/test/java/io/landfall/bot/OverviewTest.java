@@ -42,6 +42,7 @@ class OverviewTest {
                             "&lt;b&gt;East&lt;/b&gt; &amp; Co");
             assertThat(offices.commands()).isEmpty();
             offices.lone.clock.pass(Duration.ofSeconds(10));
+            offices.sql("update file_count set in_stored = 5000");
             offices.look();
             assertThat(offices.commands())
                     .containsExactly(new Command("attribute", Map.of("dataset", Offices.DATASET), "schedule"));

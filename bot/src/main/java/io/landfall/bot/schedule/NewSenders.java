@@ -18,9 +18,6 @@ import java.util.Map;
 /** Has the stored files of a dataset attributed when its contract names other senders. */
 final class NewSenders {
 
-    /** Each file gets a new generation. With more files than these, a person decides when. */
-    private static final int MAX_FILES = 1_000;
-
     /** People often process the files again right after the change. That finds the senders too, and must not find the files busy. */
     private static final Duration DELAY = Duration.ofSeconds(10);
 
@@ -66,8 +63,7 @@ final class NewSenders {
         }
         moments.names(transaction, prefix).forEach(old -> moments.remove(transaction, old));
         moments.keep(transaction, name, now);
-        if (transaction.exists(
-                "select 1 from file_count where dataset = ? and in_stored between 1 and ?", dataset, MAX_FILES)) {
+        if (transaction.exists("select 1 from file_count where dataset = ? and in_stored > 0", dataset)) {
             Request request = Verb.ATTRIBUTE.with(Argument.DATASET, dataset);
             events.publish(
                     transaction,
