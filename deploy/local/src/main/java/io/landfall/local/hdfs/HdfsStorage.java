@@ -105,6 +105,8 @@ public record HdfsStorage(Path data, int metricsSeconds, Ports ports) {
         properties.put("dfs.datanode.httpserver.filter.handlers", "io.landfall.guard.DataNodeGuard");
         properties.put("dfs.datanode.ipc.address", "127.0.0.1:" + ports.dataNodeRpc());
         properties.put("dfs.datanode.handler.count", "3");
+        // A writer's hsync forces only the last block of a file to the disk.
+        properties.put("dfs.datanode.synconclose", "true");
         properties.put("dfs.block.local-path-access.user", System.getProperty("user.name"));
         // Nothing reads the ranking of users, which each question for the state would calculate.
         properties.put("dfs.namenode.top.enabled", "false");
