@@ -70,7 +70,7 @@ class RevisionsTest {
                 .startsWith("Quantity 301")
                 .endsWith(
                         "Rows were corrected after they arrived, so the figures may differ from these originals: march.csv.",
-                        "Revision 2. Since revision 1 (change 2), in the rows of the period: 1 row added, 1 row removed, Quantity −20.",
+                        "Revision 2. Since revision 1 (change 2), in all rows of the period: 1 row added, 1 row removed, Quantity −20.",
                         "North, March 2026: 1 row removed, Quantity −20.",
                         "South: 1 row added.");
 
