@@ -26,6 +26,7 @@ public final class LagNotes implements Runnable {
     private final WebHdfs hdfs;
     private final GapNotes gaps;
     private final Map<Message, TargetLoop> loops;
+    private boolean mayHaveNotes = true;
 
     /** Watches the loops, by what people call their targets. */
     public LagNotes(WebHdfs hdfs, Map<Message, TargetLoop> loops) {
@@ -64,6 +65,10 @@ public final class LagNotes implements Runnable {
         }
         try {
             gaps.update(loops.values().stream().map(TargetLoop::gaps).toList());
+            if (problems.isEmpty() && !mayHaveNotes) {
+                return;
+            }
+            mayHaveNotes = true;
             if (!problems.isEmpty()) {
                 hdfs.replace(Layout.UNPUBLISHED + "/" + NOTE, Json.bytes(note(problems)));
             }
@@ -72,6 +77,7 @@ public final class LagNotes implements Runnable {
                     hdfs.delete(Layout.UNPUBLISHED + "/" + note.name());
                 }
             }
+            mayHaveNotes = !problems.isEmpty();
         } catch (IOException e) {
             LOG.debug("HDFS does not answer", e); // then others report that
         }

@@ -38,6 +38,8 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     /** While all services run, only the disk is checked each time, unless the job is idle: the other alarms take minutes anyway. */
     private static final int FULL_CHECK_EVERY = 4;
 
+    private static final int IDLE_CHECK_EVERY = 2 * FULL_CHECK_EVERY;
+
     /** After a longer pause the watch itself was away, and can't say how long anything has been so. */
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
@@ -115,13 +117,7 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
             ManagementFactory.getPlatformMBeanServer().registerMBean(this, new ObjectName(BEAN));
             for (long turn = 0; true; turn++) {
                 try {
-                    if (turn % FULL_CHECK_EVERY == 0 || !known.allRun()) {
-                        isJobIdle = false;
-                        look();
-                        isJobIdle = hdfs.modified(Layout.JOB_IDLE).isPresent();
-                    } else if (!isJobIdle) {
-                        checkDisk();
-                    }
+                    check(turn);
                     trouble = "";
                 } catch (IOException | KafkaException e) {
                     logOnce(String.valueOf(e.getMessage()));
@@ -132,6 +128,18 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
             Thread.currentThread().interrupt();
         } catch (JMException e) {
             throw new IllegalStateException(BEAN + " can't be registered", e);
+        }
+    }
+
+    private void check(long turn) throws IOException, InterruptedException {
+        if (turn % (isJobIdle ? IDLE_CHECK_EVERY : FULL_CHECK_EVERY) == 0 || !known.allRun()) {
+            isJobIdle = false;
+            look();
+        } else if (!isJobIdle) {
+            checkDisk();
+        }
+        if (turn % FULL_CHECK_EVERY == 0) {
+            isJobIdle = hdfs.modified(Layout.JOB_IDLE).isPresent();
         }
     }
 
