@@ -68,6 +68,7 @@
     <icu4j.version>78.3</icu4j.version>
     <javalin.version>7.3.0</javalin.version>
     <jte.version>3.2.5</jte.version>
+    <commonmark.version>0.29.0</commonmark.version>
     <tabulator.version>6.3.1</tabulator.version>
     <uplot.version>1.6.30</uplot.version>
     <spark.version>4.2.0</spark.version>
@@ -129,6 +130,16 @@
         <groupId>io.javalin</groupId>
         <artifactId>javalin</artifactId>
         <version>${javalin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-gfm-tables</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>gg.jte</groupId>

@@ -79,6 +79,14 @@
       <artifactId>poi-ooxml</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+    </dependency>
+    <dependency>
       <groupId>gg.jte</groupId>
       <artifactId>jte-runtime</artifactId>
     </dependency>
@@ -186,6 +194,16 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The page shows the manual. -->
+      <resource>
+        <directory>../docs</directory>
+        <targetPath>io/landfall/bot/manual/docs</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <!-- The templates of the pages become Java. -->
       <plugin>

@@ -25,6 +25,13 @@
       <h1 class="hidden">${texts.get("home.title")}</h1>
     @endif
     @template.upload(texts = texts, person = person, datasets = datasets)
+    @if(isNew)
+      <p class="links">
+        ${texts.get("manual.guides")}
+        <a href="/manual/start/offices">${texts.get("manual.offices")}</a>
+        <a href="/manual/start/recording">${texts.get("manual.recording")}</a>
+      </p>
+    @endif
   </div>
   @template.deletion.undo(texts = texts, person = person, datasets = datasets)
   @for(DigestFiles backlog : backlogs)

@@ -24,6 +24,7 @@ import io.landfall.bot.link.LinkButtons;
 import io.landfall.bot.link.LinkGate;
 import io.landfall.bot.link.LinkPage;
 import io.landfall.bot.link.LinkUploads;
+import io.landfall.bot.manual.ManualPages;
 import io.landfall.bot.overview.FindNeeds;
 import io.landfall.bot.overview.HomePage;
 import io.landfall.bot.overview.OverviewPages;
@@ -68,6 +69,7 @@ final class WebFeatures {
                 parts.changes,
                 parts.webCommands,
                 Pages.language(),
+                new ManualPages(),
                 this::addHome,
                 new QuestionPages(parts.database, parts.files, parts.questions, parts.datasets, parts.webCommands),
                 new SamplePages(parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),

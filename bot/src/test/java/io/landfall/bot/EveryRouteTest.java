@@ -248,6 +248,7 @@ class EveryRouteTest {
                         "GET /datasets 200",
                         "GET /reports 200",
                         "GET /changes 200",
+                        "GET /manual 200",
                         "GET /account 200",
                         "POST /account/logins/{id}/end 303",
                         "POST /language/{language} 302");

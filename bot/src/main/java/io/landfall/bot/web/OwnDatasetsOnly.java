@@ -24,6 +24,8 @@ final class OwnDatasetsOnly {
             "/changes",
             "/commands/{id}",
             "/language/{language}",
+            "/manual",
+            "/manual/<path>",
             "/account",
             "/account/password",
             "/account/logins/{id}/end");

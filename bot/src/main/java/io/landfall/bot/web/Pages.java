@@ -76,7 +76,7 @@ public final class Pages {
 
     /** The pages that the header offers to a person. */
     public static List<String> menu(Person person) {
-        return Stream.of("home", "files", "people", "system")
+        return Stream.of("home", "files", "people", "system", "manual")
                 .filter(page -> !person.equals(Person.ANONYMOUS)
                         && switch (page) {
                             case "people" -> person.role() == Role.ADMIN && person.id() != 0;
