@@ -50,7 +50,8 @@ class ManyKeysTest {
 
     @Test
     void rejectsTheKeysThatATableInAnotherSplitHas(@TempDir Path folder, @TempDir Path scratch) throws Exception {
-        String contract = CONTRACT.replace(", transformLogic: turn * 2", "") + "      - {name: note, logicalType: string}\n";
+        String contract =
+                CONTRACT.replace(", transformLogic: turn * 2", "") + "      - {name: note, logicalType: string}\n";
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("a.zip")))) {
             zip.setLevel(Deflater.NO_COMPRESSION);
             for (int turn = 1; turn <= 3; turn++) {

@@ -71,14 +71,17 @@ class TwoTaskManagersTest {
     /** The ids of the TaskManagers on which an operator has had input. */
     private static List<String> workingOn(RunningJob job, String operator) {
         return METRICS.findOperatorMetricGroups(job.id(), operator).stream()
-                .filter(group -> group.getIOMetricGroup().getNumRecordsInCounter().getCount() > 0)
+                .filter(group ->
+                        group.getIOMetricGroup().getNumRecordsInCounter().getCount() > 0)
                 .map(group -> group.getAllVariables().getOrDefault("<tm_id>", ""))
                 .distinct()
                 .toList();
     }
 
     private static String rows(int first, int last, int turn) {
-        return IntStream.rangeClosed(first, last).mapToObj(n -> n + "," + turn + "\n").collect(Collectors.joining());
+        return IntStream.rangeClosed(first, last)
+                .mapToObj(n -> n + "," + turn + "\n")
+                .collect(Collectors.joining());
     }
 
     private static byte[] text(String rows) {

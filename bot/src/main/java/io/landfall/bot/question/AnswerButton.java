@@ -50,8 +50,8 @@ public final class AnswerButton implements ButtonAction {
     /** The command that a button stands for, here and on the page; empty if there is no such button. */
     public static Optional<Request> request(FileState state, String action) {
         return action.matches(REOPEN + "-(file|all)")
-                ? Optional.of(FileAddress.request(Verb.REOPEN, state.file())
-                        .with(Argument.ALL_FILES, action.endsWith("all")))
+                ? Optional.of(
+                        FileAddress.request(Verb.REOPEN, state.file()).with(Argument.ALL_FILES, action.endsWith("all")))
                 : ShownQuestion.arguments(state, action).map(arguments -> new Request(Verb.ANSWER, arguments));
     }
 

@@ -45,8 +45,8 @@ public final class QuestionPages implements WebFeature {
     }
 
     private void openQuestions(Context context) {
-        List<ShownQuestion> open =
-                database.inTransaction(transaction -> questions.oldest(transaction, Visitors.of(context), MAX_QUESTIONS));
+        List<ShownQuestion> open = database.inTransaction(
+                transaction -> questions.oldest(transaction, Visitors.of(context), MAX_QUESTIONS));
         Pages.show(context, "questions", Map.of("questions", open, "datasets", datasets));
     }
 

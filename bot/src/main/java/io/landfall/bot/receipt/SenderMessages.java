@@ -36,7 +36,8 @@ public final class SenderMessages {
     }
 
     /** A workbook is attached to the mail, and follows the text in the chat, where captions are short. */
-    public void put(Transaction transaction, Contact contact, String subject, String html, Optional<Content.Table> workbook) {
+    public void put(
+            Transaction transaction, Contact contact, String subject, String html, Optional<Content.Table> workbook) {
         if (!contact.email().isEmpty()) {
             mails.putTo(
                     transaction,

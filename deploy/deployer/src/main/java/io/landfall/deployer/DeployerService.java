@@ -93,13 +93,17 @@ final class DeployerService {
 
     /** Runs the loop once. */
     void runOnce() throws IOException, InterruptedException, StartException {
-        if (migration.isPending(log.read().stream().map(step -> step.result().release()).toList())) {
+        if (migration.isPending(
+                log.read().stream().map(step -> step.result().release()).toList())) {
             deploying = true;
             migration.advance(own.jar());
             Thread.sleep(MIGRATION_POLL.toMillis());
             return;
         }
-        if (log.last().map(step -> step.result().release()).filter(LegacyMigration::isLegacy).isPresent()) {
+        if (log.last()
+                .map(step -> step.result().release())
+                .filter(LegacyMigration::isLegacy)
+                .isPresent()) {
             chooseOwnRelease(); // also if an admin chose a release of 0.1, or was replacing one
         }
         if (published < 0) {

@@ -46,7 +46,8 @@ final class DateSpellings {
     private static final Pattern BARE_YEAR = Pattern.compile("(?<![№#])(?<![№#] )" + YEAR + "(?!\\d)");
 
     /** Each form has a year of four or two digits. Names without one, such as numbered files, need no search. */
-    private static final Pattern ANY_YEAR = Pattern.compile("(?:19|20)\\d\\d|\\d[-._/]\\d\\d(?!\\d)|\\d\\D{3,20}\\d\\d(?!\\d)");
+    private static final Pattern ANY_YEAR =
+            Pattern.compile("(?:19|20)\\d\\d|\\d[-._/]\\d\\d(?!\\d)|\\d\\D{3,20}\\d\\d(?!\\d)");
 
     /** Within a group the leftmost match wins. A later group only sees what the earlier ones leave. */
     private static final List<List<Form>> FORMS = List.of(

@@ -31,7 +31,8 @@ abstract sealed class ColumnValidator {
         this.fields = fields;
         // A word without digits is never parsed as a number, so numbers of its length need not take the slow path.
         List<String> confusable = dialect.nullWords().stream()
-                .filter(word -> !SpelledValue.isNumber(rules.column().type()) || word.chars().anyMatch(Character::isDigit))
+                .filter(word -> !SpelledValue.isNumber(rules.column().type())
+                        || word.chars().anyMatch(Character::isDigit))
                 .toList();
         this.nullWords = new TextSet(confusable, Charset.forName(dialect.charset()));
     }
@@ -157,6 +158,7 @@ abstract sealed class ColumnValidator {
 
         /** By their scale. None if a null word looks like a number. */
         private final FixedScaleParser[] runs;
+
         private final boolean hasLimits;
 
         /** The rows of the batch before this one are parsed. */

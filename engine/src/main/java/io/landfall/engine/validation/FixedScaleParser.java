@@ -43,7 +43,8 @@ final class FixedScaleParser {
             int sign = (((data[start] & 0xFF) ^ '-') - 1) >>> 31;
             length -= sign;
             long digits = (EightBytes.at(data, word) ^ expected) & (-1L << (-length * Byte.SIZE));
-            if (((length - minLength) | (Long.BYTES - length)) < 0 || (((digits + room) | digits) & HIGHEST_BITS) != 0) {
+            if (((length - minLength) | (Long.BYTES - length)) < 0
+                    || (((digits + room) | digits) & HIGHEST_BITS) != 0) {
                 return row;
             }
             // The separator is 0 now, and the digits before it move into its place.

@@ -87,7 +87,8 @@ public final class RowScreen {
         columns.forEach(column -> byName.put(column.name(), column));
         this.mayBeOdd = IntStream.of(texts)
                 .filter(index -> columns.get(index).allowed().isEmpty()
-                        || columns.get(index).allowed().stream().anyMatch(value -> isOdd(value, columns.get(index), false)))
+                        || columns.get(index).allowed().stream()
+                                .anyMatch(value -> isOdd(value, columns.get(index), false)))
                 .toArray();
         for (String word : TotalLabel.words()) {
             String upper = word.toUpperCase(Locale.ROOT);
@@ -234,7 +235,10 @@ public final class RowScreen {
     /** A row that has its date and all of several identifying cells is data, however many numbers it lacks. */
     private boolean lacksOnlyNumbers(SliceBatch batch, RejectedRow row) {
         Column faulty = byName.get(row.column());
-        if (faulty == null || !SpelledValue.isNumber(faulty.type()) || identifying.length <= 2 || row.row() == lastRow) {
+        if (faulty == null
+                || !SpelledValue.isNumber(faulty.type())
+                || identifying.length <= 2
+                || row.row() == lastRow) {
             return false;
         }
         boolean[] present = batch.context().present();
@@ -244,7 +248,8 @@ public final class RowScreen {
                 && IntStream.of(identifying)
                         .mapToObj(columns::get)
                         .anyMatch(column -> column.required()
-                                && (column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp));
+                                && (column.type() instanceof ColumnType.Date
+                                        || column.type() instanceof ColumnType.Timestamp));
     }
 
     private boolean isLabelled(RejectedRow row) {
@@ -293,7 +298,8 @@ public final class RowScreen {
                 .count();
         long naming =
                 IntStream.of(identifying).filter(column -> present[column]).count();
-        boolean mayLackName = IntStream.of(gaps).anyMatch(column -> !SpelledValue.isNumber(columns.get(column).type()));
+        boolean mayLackName = IntStream.of(gaps)
+                .anyMatch(column -> !SpelledValue.isNumber(columns.get(column).type()));
         if (!mayLackName && all - gaps.length > 2) {
             return -1;
         }
@@ -320,7 +326,9 @@ public final class RowScreen {
     /** The stored rows that lack half of what identifies them beside a label, as a total must. */
     private int[] incomplete(TypedBatch typed) {
         int[] gaps = IntStream.of(identifying)
-                .filter(column -> !(columns.get(column).required() && typed.context().hasCells(column)) && typed.column(column).hasMissing())
+                .filter(column ->
+                        !(columns.get(column).required() && typed.context().hasCells(column))
+                                && typed.column(column).hasMissing())
                 .toArray();
         int needed = identifying.length / 2;
         int[] rows = gaps.length < needed ? new int[0] : all(typed);

@@ -26,7 +26,10 @@ class FixedScaleParserTest {
             String notation = "-?(?=.{1,8}$)\\d+" + (scale == 0 ? "" : ",\\d{" + scale + "}");
             assertThat(rows == 1 ? Double.toString(value[0]) : "")
                     .as(field)
-                    .isEqualTo(field.matches(notation) ? Double.toString(Double.parseDouble(field.replace(',', '.'))) : "");
+                    .isEqualTo(
+                            field.matches(notation)
+                                    ? Double.toString(Double.parseDouble(field.replace(',', '.')))
+                                    : "");
             taken += rows;
         }
         assertThat(taken).isGreaterThan(2_000);

@@ -67,8 +67,7 @@ public final class InboxSource
                 rules,
                 memory,
                 new PresenceSchedule(new HistoriesInForce(settings.hdfs())),
-                new InboxScan.Patience(
-                        settings.settle(), settings.waitLimit(), SteadyTime::now, uploads),
+                new InboxScan.Patience(settings.settle(), settings.waitLimit(), SteadyTime::now, uploads),
                 clock,
                 state.sentinelSeen());
         watch.paceBy(new PaceByMount(settings, uploads));

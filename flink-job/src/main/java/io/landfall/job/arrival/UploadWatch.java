@@ -114,7 +114,8 @@ final class UploadWatch implements ScanPace {
     }
 
     private static boolean hasNewName(WatchKey key) {
-        boolean found = key.pollEvents().stream().anyMatch(event -> !InboxNames.isIgnored(String.valueOf(event.context())));
+        boolean found =
+                key.pollEvents().stream().anyMatch(event -> !InboxNames.isIgnored(String.valueOf(event.context())));
         key.reset();
         return found;
     }

@@ -121,7 +121,8 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
         if (unread.isEmpty()) {
             long now = System.nanoTime();
             boolean isUrgent = signalled.getAndSet(false) && pointers.size() < SHORT_QUEUE;
-            if ((now < nextLook && !isUrgent) || (now - lastWork > IDLE_AFTER_NANOS && now - lookBegan < IDLE_LOOK_NANOS)) {
+            if ((now < nextLook && !isUrgent)
+                    || (now - lastWork > IDLE_AFTER_NANOS && now - lookBegan < IDLE_LOOK_NANOS)) {
                 return Optional.empty();
             }
             lookBegan = now;

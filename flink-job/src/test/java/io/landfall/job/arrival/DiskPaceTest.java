@@ -28,7 +28,8 @@ class DiskPaceTest {
             Files.writeString(sales.resolve(n + ".csv"), "1");
         }
         List<ScanPace> pace = new ArrayList<>();
-        InboxWatchDriver watch = new InboxWatchDriver(new MountedInbox(root, ""), FolderRulesBuilder.of("sales", "**.csv"))
+        InboxWatchDriver watch = new InboxWatchDriver(
+                        new MountedInbox(root, ""), FolderRulesBuilder.of("sales", "**.csv"))
                 .paced(clock -> {
                     pace.add(new DiskPace(root, Duration.ofSeconds(10), clock));
                     return pace.get(0);

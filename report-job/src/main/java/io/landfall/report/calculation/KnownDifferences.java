@@ -65,7 +65,8 @@ final class KnownDifferences {
             case "MINIFS", "MAXIFS" -> hasOnlyNumbers(first) || numbers(call, x -> x != 0); // empty cells count as 0
             case "NUMBERVALUE" -> readsNumber(call);
             case "DATEVALUE" -> texts(first, text -> text.matches("20\\d\\d-\\d\\d-\\d\\d")) && isFinite(call);
-            case "TIMEVALUE" -> texts(first, text -> text.matches("([01]?\\d|2[0-3])(:[0-5]\\d){1,2}")) && isFinite(call);
+            case "TIMEVALUE" ->
+                texts(first, text -> text.matches("([01]?\\d|2[0-3])(:[0-5]\\d){1,2}")) && isFinite(call);
             case "FIXED" -> !isRussian && hasOnlyNumbers(first) && texts(call, text -> !text.matches("-[0.]+"));
             case "GCD", "LCM", "FACTDOUBLE" -> arguments.stream().allMatch(this::isCount) && isCount(call);
             case "DEC2BIN", "DEC2HEX" -> arguments.size() == 1 && isCount(first) && texts(call, text -> true);

@@ -115,8 +115,7 @@ final class RangeCalls {
                     .mapToObj(run -> ofRun(call, run))
                     .collect(Collectors.joining("+", "(", ""));
             text.replace(call.start, text.length(), sum);
-        } else if (COUNTING.matcher(call.name).matches()
-                && call.ranges.stream().allMatch(Range::hasOthers)) {
+        } else if (COUNTING.matcher(call.name).matches() && call.ranges.stream().allMatch(Range::hasOthers)) {
             wrong.add(call.name.replace("_XLFN.", ""));
         }
     }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasOnlyMarks whether it has such marks and nothing else
  * @param values the columns with a number, formula or placeholder
  */
-record TemplateRow(int index, Map<Integer, String> texts, List<Mark> marks, boolean hasOnlyMarks, List<Integer> values) {
+record TemplateRow(
+        int index, Map<Integer, String> texts, List<Mark> marks, boolean hasOnlyMarks, List<Integer> values) {
 
     static List<TemplateRow> of(XSSFSheet sheet) {
         int last = sheet.getLastRowNum();

@@ -48,8 +48,7 @@ public final class LedgerKeys {
                     ordered(files).forEach(file -> positions.add(RowFactory.create(file.id(), positions.size())));
                     Dataset<Row> order = stored.sparkSession()
                             .createDataFrame(positions, StructType.fromDDL("_id STRING, _position INT"));
-                    return stored.join(
-                                    broadcast(order), col("_file_id").equalTo(col("_id")))
+                    return stored.join(broadcast(order), col("_file_id").equalTo(col("_id")))
                             .withColumn(
                                     column,
                                     expr(new KeyRule(key).isCurrent(name -> "`" + name + "`", "_position", "_row")))

@@ -182,7 +182,11 @@ public final class Bench implements Closeable {
         }
         long begin = System.nanoTime();
         ContestantOptions options = new ContestantOptions(
-                home, folder.resolve("runs").resolve(kind.word()), folder.resolve("datasets"), THREADS, order.json().isPresent());
+                home,
+                folder.resolve("runs").resolve(kind.word()),
+                folder.resolve("datasets"),
+                THREADS,
+                order.json().isPresent());
         ContestantProcess started = ContestantProcess.start(kind, options);
         workers.put(kind, started);
         terminal.say(terminal.dim("  %s is ready after %.1f s".formatted(kind.word(), seconds(begin))));

@@ -104,7 +104,16 @@ final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         BenchOptions order = new BenchOptions(
-                cases(), contestants(), runs, scale, options.seed(), options.json(), options.write(), flame, sql, judged);
+                cases(),
+                contestants(),
+                runs,
+                scale,
+                options.seed(),
+                options.json(),
+                options.write(),
+                flame,
+                sql,
+                judged);
         options.checkPage(home.root().resolve("docs/performance.md"), PageSection.RESULTS);
         Path folder = LocalSettings.load(home, System.getenv()).var("bench");
         return CommandLock.holding(folder, "bench", () -> run(order, folder));

@@ -64,7 +64,9 @@ public record BenchOptions(
 
     /** The chosen contestants that can read a case. */
     List<ContestantKind> contestantsOf(BenchCase benchCase) {
-        return contestants.stream().filter(kind -> kind.reads(benchCase) && (!judged || RatioLimit.needs(benchCase.word(), kind.word()))).toList();
+        return contestants.stream()
+                .filter(kind -> kind.reads(benchCase) && (!judged || RatioLimit.needs(benchCase.word(), kind.word())))
+                .toList();
     }
 
     private static void requireReader(BenchCase benchCase, List<ContestantKind> chosen) {

@@ -24,7 +24,8 @@ class BenchIT {
 
     @Test
     void plainJavaAndDuckDbStoreTheSameRowsInEveryCase() throws Exception {
-        List<BenchCase> cases = List.copyOf(EnumSet.complementOf(EnumSet.of(BenchCase.MESSY, BenchCase.WORKBOOK, BenchCase.KEYED, BenchCase.MERGE)));
+        List<BenchCase> cases = List.copyOf(EnumSet.complementOf(
+                EnumSet.of(BenchCase.MESSY, BenchCase.WORKBOOK, BenchCase.KEYED, BenchCase.MERGE)));
         BenchOptions order = new BenchOptions(
                 cases,
                 List.of(ContestantKind.PLAIN, ContestantKind.DUCKDB),
@@ -33,7 +34,9 @@ class BenchIT {
                 20260301,
                 Optional.empty(),
                 false,
-                false, Optional.empty(), false);
+                false,
+                Optional.empty(),
+                false);
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         List<RunResult> results;

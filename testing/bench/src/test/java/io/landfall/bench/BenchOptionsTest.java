@@ -41,6 +41,8 @@ class BenchOptionsTest {
                 1,
                 Optional.empty(),
                 false,
-                false, Optional.empty(), false);
+                false,
+                Optional.empty(),
+                false);
     }
 }

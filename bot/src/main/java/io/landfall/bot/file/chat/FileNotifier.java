@@ -174,7 +174,8 @@ public final class FileNotifier implements EventReaction {
     private Optional<FileState> shown(Transaction transaction, FileRef file, List<FileState> among) {
         List<Long> chatIds = chats.subscribed(transaction, clock.instant(), file.dataset());
         Map<String, FileState> byKey = new HashMap<>();
-        among.forEach(state -> chatIds.forEach(chatId -> byKey.put(FileAddress.messageKey(state.file(), chatId), state)));
+        among.forEach(state ->
+                chatIds.forEach(chatId -> byKey.put(FileAddress.messageKey(state.file(), chatId), state)));
         byKey.keySet().retainAll(messages.live(transaction, List.copyOf(byKey.keySet())));
         return byKey.values().stream()
                 .max(Comparator.comparingInt(state -> state.file().generation()));
@@ -196,7 +197,8 @@ public final class FileNotifier implements EventReaction {
                     .filter(key -> !messages.exists(transaction, key))
                     .findFirst()
                     .ifPresent(key -> messages.put(
-                            transaction, new MessageRequest(key, chatId, text, Optional.of(FileAddress.messageKey(file, chatId)))));
+                            transaction,
+                            new MessageRequest(key, chatId, text, Optional.of(FileAddress.messageKey(file, chatId)))));
         }
     }
 
@@ -236,7 +238,8 @@ public final class FileNotifier implements EventReaction {
             takeOver(transaction, shown.get().file(), file);
             digests.change(transaction, file);
             for (long chatId : chats.subscribed(transaction, seen.get(), file.dataset())) {
-                messages.put(transaction, FileAddress.messageKey(file, chatId), chatId, text(transaction, state, chatId));
+                messages.put(
+                        transaction, FileAddress.messageKey(file, chatId), chatId, text(transaction, state, chatId));
             }
             alert(transaction, state);
         } else {

@@ -100,8 +100,7 @@ public final class FilePages implements WebFeature {
 
     private void giveBack(Context context) throws IOException, InterruptedException {
         FileRef file = state(context).file();
-        Request request =
-                FileAddress.request(Verb.WITHDRAW, file).with(Argument.RETURN, (long) file.generation());
+        Request request = FileAddress.request(Verb.WITHDRAW, file).with(Argument.RETURN, (long) file.generation());
         commands.check(context, request);
         String comment = Objects.requireNonNullElse(context.formParam("comment"), "")
                 .replaceAll("\\s+", " ")

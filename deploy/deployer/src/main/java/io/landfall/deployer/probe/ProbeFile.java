@@ -26,8 +26,8 @@ import java.util.Optional;
  */
 public final class ProbeFile {
     /** {@code manifest.json} names the hash of the contract and of the file, and where they lie. */
-
     private static final RowCounts ROWS = new RowCounts(6, 3, 2, 1);
+
     private static final Map<String, Long> REJECTS = Map.of("pressure:maximum", 1L, "time:type", 1L);
 
     private final WebHdfs hdfs;

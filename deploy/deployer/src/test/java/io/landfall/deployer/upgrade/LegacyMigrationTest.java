@@ -52,7 +52,8 @@ class LegacyMigrationTest {
     void isPendingOnlyWhereTheFirstReleaseHasRun() throws Exception {
         assertThat(migration.isPending(List.of())).isFalse();
         assertThat(migration.isPending(List.of("1.0.0-abc"))).isFalse();
-        assertThat(migration.isPending(List.of("0.1.0-SNAPSHOT-abc", "1.0.0-abc"))).isTrue();
+        assertThat(migration.isPending(List.of("0.1.0-SNAPSHOT-abc", "1.0.0-abc")))
+                .isTrue();
     }
 
     @Test

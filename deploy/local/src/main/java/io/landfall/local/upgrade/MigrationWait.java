@@ -27,7 +27,8 @@ public final class MigrationWait {
         JobControl jobs = connections.job(report);
         String shown = "";
         for (Optional<FlinkRest.Job> job = jobs.migration(); job.isPresent(); job = jobs.migration()) {
-            String state = connections.flink()
+            String state = connections
+                    .flink()
                     .lastFailure(job.get().id())
                     .map(failure -> "trying again after: " + Terminal.plain(failure))
                     .orElse("the data are of Landfall 0.1; its files land again (docs/server/upgrading.md)");
@@ -44,7 +45,9 @@ public final class MigrationWait {
     /** Reports the result, if this start has waited for it. */
     public void reportSummary() throws IOException, InterruptedException {
         if (seen) {
-            new LegacyMigration(connections.flink(), connections.webHdfs()).summary().forEach(report);
+            new LegacyMigration(connections.flink(), connections.webHdfs())
+                    .summary()
+                    .forEach(report);
         }
     }
 }

@@ -30,7 +30,8 @@ public record Edges(Edge first, Edge last) {
                     time,
                     hashes.isEmpty() || other.hashes.isEmpty()
                             ? List.of()
-                            : Stream.concat(hashes.stream(), other.hashes.stream()).toList());
+                            : Stream.concat(hashes.stream(), other.hashes.stream())
+                                    .toList());
         }
 
         private boolean onlyMeets(Edge other) {

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param months a month may be listed several times
  * @param edges empty unless equal rows have equal times
  */
-public record RowSummary(String contract, List<Month> months, Optional<Keys> keys, Optional<Delivery> delivery, Optional<Edges> edges) {
+public record RowSummary(
+        String contract, List<Month> months, Optional<Keys> keys, Optional<Delivery> delivery, Optional<Edges> edges) {
     /** So many distinct values don't identify a delivery. */
     static final int MANY = 16;
 
@@ -66,7 +67,8 @@ public record RowSummary(String contract, List<Month> months, Optional<Keys> key
     /** The same when validation has rejected the rows that repeat a key, in all splits of the file. */
     public RowSummary validated(DatasetContract by) {
         return keys.filter(own -> !own.distinct() && SummariseRows.isKeyValidated(new Rules(by)))
-                .map(own -> new RowSummary(contract, months, Optional.of(new Keys(own.bounds(), true)), delivery, edges))
+                .map(own ->
+                        new RowSummary(contract, months, Optional.of(new Keys(own.bounds(), true)), delivery, edges))
                 .orElse(this);
     }
 

@@ -52,7 +52,9 @@ public final class SummariseRows {
     }
 
     private Edges.Edge edge(TypedBatch batch, long[] times, long time) {
-        if (edges.filter(known -> known.first().time() < time && time < known.last().time()).isPresent()) {
+        if (edges.filter(known ->
+                        known.first().time() < time && time < known.last().time())
+                .isPresent()) {
             return new Edges.Edge(time, List.of());
         }
         int[] rows = new int[Edges.MAX_ROWS + 1];

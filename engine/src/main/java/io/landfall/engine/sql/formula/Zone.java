@@ -25,7 +25,8 @@ record Zone(ZoneId id) {
 
     private static void add(String prefix, DatasetContract contract, Map<String, String> zones) {
         for (Column column : contract.columns()) {
-            if (column.type() instanceof ColumnType.Timestamp time && !time.zone().isEmpty()) {
+            if (column.type() instanceof ColumnType.Timestamp time
+                    && !time.zone().isEmpty()) {
                 zones.put(prefix + column.name(), time.zone());
             }
         }

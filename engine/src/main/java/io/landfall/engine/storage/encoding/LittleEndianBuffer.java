@@ -83,7 +83,8 @@ final class LittleEndianBuffer {
     }
 
     private static long four(int[] values, int at, int width) {
-        return (values[at] | (values[at + 1] << width)) | ((long) (values[at + 2] | (values[at + 3] << width)) << (2 * width));
+        return (values[at] | (values[at + 1] << width))
+                | ((long) (values[at + 2] | (values[at + 3] << width)) << (2 * width));
     }
 
     /** Writes an unsigned integer as a varint. */

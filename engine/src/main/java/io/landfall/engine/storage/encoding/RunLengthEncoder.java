@@ -26,7 +26,9 @@ final class RunLengthEncoder {
         while (i < count) {
             // One comparison rules out most runs; counting short ones would be mispredicted.
             int last = Math.min(count, i + SHORTEST_RUN) - 1;
-            int run = ((values[i] ^ values[last]) | (values[i] ^ values[(i + last) >>> 1])) == 0 ? run(values, i, count) : 0;
+            int run = ((values[i] ^ values[last]) | (values[i] ^ values[(i + last) >>> 1])) == 0
+                    ? run(values, i, count)
+                    : 0;
             if (run >= SHORTEST_RUN || (run == count - i && packedFrom == i)) {
                 pack(values, packedFrom, i, width, out);
                 encodeRun(values[i], run, width, out);

@@ -87,7 +87,8 @@ class StoredVersionRowsTest {
     @Test
     void findsARepeatAmongManyRowsOfTheDayOnWhichFilesMeetAndAmongUndatedRows() throws IOException {
         Version crowded = data.add(
-                PLAIN, IntStream.range(0, 50).mapToObj(n -> n + ",2026-03-02,EUR,1").toArray(String[]::new));
+                PLAIN,
+                IntStream.range(0, 50).mapToObj(n -> n + ",2026-03-02,EUR,1").toArray(String[]::new));
         Version late = data.add(PLAIN, "49,2026-03-02,EUR,1", "60,2026-03-03,EUR,1");
         Version undated = data.add(PLAIN, "70,2026-04-01,EUR,1", "71,,EUR,1");
         Version again = data.add(PLAIN, "72,2026-04-01,EUR,1", "71,,EUR,1");
@@ -106,8 +107,8 @@ class StoredVersionRowsTest {
         String channels = IntStream.range(0, 40)
                 .mapToObj(n -> "      - {name: c" + n + ", logicalType: number}\n")
                 .collect(Collectors.joining());
-        DatasetContract wide = StoredDataset.read(
-                StoredDataset.yaml(INTEGER, DATE, DECIMAL).replace("customProperties:", channels + "customProperties:"));
+        DatasetContract wide = StoredDataset.read(StoredDataset.yaml(INTEGER, DATE, DECIMAL)
+                .replace("customProperties:", channels + "customProperties:"));
         Version first = data.add(wide, "1,2026-03-01,EUR,1", "2,2026-03-01,EUR,1");
         Version alike = data.add(wide, "1,2026-03-01,EUR,7", "2,2026-03-01,EUR,1");
         Version other = data.add(wide, "3,2026-03-01,EUR,1");

@@ -63,7 +63,8 @@ public final class LandUnit {
     private static final Semaphore IN_MEMORY = new Semaphore(Math.max(2, StoreWhileProving.MAX_UNITS), true);
 
     /** By the hash of a unit. After a restore, two tasks may have the same one. */
-    private static final List<Object> MANIFEST_LOCKS = Stream.generate(Object::new).limit(64).toList();
+    private static final List<Object> MANIFEST_LOCKS =
+            Stream.generate(Object::new).limit(64).toList();
 
     /** After a unit was stored in vain, so many further ones of its dataset are proven first. They are likely to have its layout. */
     private static final int UNITS_AFTER_FAILED_PROOF = 8;
@@ -178,7 +179,8 @@ public final class LandUnit {
             IN_MEMORY.acquire();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the job ended before unit " + claim.unit().id() + " landed");
+            throw new InterruptedIOException(
+                    "the job ended before unit " + claim.unit().id() + " landed");
         }
         try {
             return landUnder(claim, contract);

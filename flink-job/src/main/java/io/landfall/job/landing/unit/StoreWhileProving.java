@@ -46,6 +46,7 @@ final class StoreWhileProving implements AutoCloseable {
 
     /** {@link LandUnit} limits the units of many. */
     private static final Semaphore SINGLE_FILES = new Semaphore(MAX_UNITS);
+
     private static final int THREADS = 4;
 
     private final Hdfs hdfs;

@@ -25,7 +25,11 @@ public final class ContestantMain {
         System.setOut(System.err); // what libraries print must not be read as an answer
         ContestantKind kind = ContestantKind.named(arguments[0]).orElseThrow();
         ContestantOptions options = new ContestantOptions(
-                Path.of(arguments[1]), Path.of(arguments[2]), Path.of(arguments[3]), Integer.parseInt(arguments[4]), Boolean.parseBoolean(arguments[5]));
+                Path.of(arguments[1]),
+                Path.of(arguments[2]),
+                Path.of(arguments[3]),
+                Integer.parseInt(arguments[4]),
+                Boolean.parseBoolean(arguments[5]));
         int exitCode = 0;
         Contestant contestant;
         try {

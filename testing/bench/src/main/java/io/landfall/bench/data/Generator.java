@@ -77,7 +77,8 @@ public final class Generator {
         Files.writeString(folder.resolve(benchCase.dataset() + ".odcs.yaml"), benchCase.contract());
     }
 
-    private static CaseData workbook(BenchCase benchCase, Path folder, double scale, long seed, int before) throws IOException {
+    private static CaseData workbook(BenchCase benchCase, Path folder, double scale, long seed, int before)
+            throws IOException {
         if (CaseData.isWhole(folder)) {
             return CaseData.read(folder);
         }
@@ -103,9 +104,10 @@ public final class Generator {
         return describe(benchCase, folder, seed, 1, content);
     }
 
-    private static CaseData describe(BenchCase benchCase, Path folder, long seed, int files, SampleTable.Content content)
-            throws IOException {
-        DatasetContract contract = ContractReader.read(benchCase.word(), benchCase.contract().getBytes(StandardCharsets.UTF_8));
+    private static CaseData describe(
+            BenchCase benchCase, Path folder, long seed, int files, SampleTable.Content content) throws IOException {
+        DatasetContract contract =
+                ContractReader.read(benchCase.word(), benchCase.contract().getBytes(StandardCharsets.UTF_8));
         CaseData made = new CaseData(
                 folder,
                 new CaseData.Contents(
@@ -113,7 +115,10 @@ public final class Generator {
                         benchCase.word(),
                         benchCase.dataset(),
                         seed,
-                        files, content.bytes(), content.rows(), MissingNumbers.rejects(content.rejects(), contract)));
+                        files,
+                        content.bytes(),
+                        content.rows(),
+                        MissingNumbers.rejects(content.rejects(), contract)));
         made.writeContents();
         return made;
     }

@@ -26,7 +26,8 @@ public final class MissingNumbers {
         ContractEditor editor = new ContractEditor(contract.getBytes(StandardCharsets.UTF_8));
         editor.contract().columns().stream()
                 .filter(MissingNumbers::occurIn)
-                .forEach(column -> editor.setProperty(editor.column(column.name()), "landfall.nullWords", List.of(WORD)));
+                .forEach(column ->
+                        editor.setProperty(editor.column(column.name()), "landfall.nullWords", List.of(WORD)));
         return new String(editor.document(), StandardCharsets.UTF_8);
     }
 

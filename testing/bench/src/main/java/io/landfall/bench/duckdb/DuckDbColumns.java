@@ -28,7 +28,8 @@ final class DuckDbColumns {
                 .orElse("");
         return "read_csv(" + text(source) + ", auto_detect=false, header=true, filename=true, delim="
                 + text(String.valueOf(contract.csv().delimiter())) + ", quote='\"', escape='\"', columns={" + columns
-                + "}" + latin + ", nullstr=['', " + text(MissingNumbers.WORD) + "], store_rejects=true, rejects_limit=0, decimal_separator="
+                + "}" + latin + ", nullstr=['', " + text(MissingNumbers.WORD)
+                + "], store_rejects=true, rejects_limit=0, decimal_separator="
                 + text(String.valueOf(contract.csv().decimalSeparator())) + times + ")";
     }
 

@@ -128,11 +128,13 @@ public final class UploadCommand implements Callable<Integer> {
         if (times.size() > 1) {
             double ratio = times.get(0).times(times.get(1));
             lines.add("beside   " + times.get(1).seconds());
-            lines.add(String.format(Locale.ROOT, "ratio    %6.2f, ≤ %.2f %s", ratio, LIMIT, ratio <= LIMIT ? "held" : "missed"));
+            lines.add(String.format(
+                    Locale.ROOT, "ratio    %6.2f, ≤ %.2f %s", ratio, LIMIT, ratio <= LIMIT ? "held" : "missed"));
         }
         lines.forEach(terminal::say);
         if (write) {
-            PageSection.UPLOAD.write(home.root().resolve("docs/performance.md"), List.of("```", String.join("\n", lines), "```"));
+            PageSection.UPLOAD.write(
+                    home.root().resolve("docs/performance.md"), List.of("```", String.join("\n", lines), "```"));
         }
     }
 

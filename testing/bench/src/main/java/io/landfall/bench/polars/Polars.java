@@ -116,7 +116,9 @@ public final class Polars implements Contestant {
             }
         }
         ObjectNode missing = request.putObject("missing");
-        contract.columns().stream().filter(MissingNumbers::occurIn).forEach(column -> missing.put(column.name(), MissingNumbers.WORD));
+        contract.columns().stream()
+                .filter(MissingNumbers::occurIn)
+                .forEach(column -> missing.put(column.name(), MissingNumbers.WORD));
         ArrayNode unique = request.putArray("unique");
         contract.fileRules().keys().forEach(key -> unique.add(key.get(0))); // the keys of all cases have one column
         ArrayNode files = request.putArray("files");

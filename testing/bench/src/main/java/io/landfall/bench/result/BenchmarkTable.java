@@ -61,7 +61,8 @@ public final class BenchmarkTable {
             }
             Spread serial = summary.further().get("serialCpuSeconds");
             if (serial != null) {
-                String share = String.format(Locale.ROOT, "%s (%.0f %%)", seconds(serial.median()), 100 * serial.times(summary.cpu()));
+                String share = String.format(
+                        Locale.ROOT, "%s (%.0f %%)", seconds(serial.median()), 100 * serial.times(summary.cpu()));
                 rows.add(List.of("Landfall, serial work", "", "", share, "", "", "", ""));
             }
             Spread draft = summary.further().get("draftSeconds");

@@ -32,7 +32,8 @@ public record RatioLimit(String caseName, String contestant, double wall) {
 
     /** Whether a limit of a case needs the time of a contestant. */
     public static boolean needs(String caseName, String contestant) {
-        return contestant.equals(ContestantSummary.OURS) || find(FROM_DROP, caseName, contestant).isPresent();
+        return contestant.equals(ContestantSummary.OURS)
+                || find(FROM_DROP, caseName, contestant).isPresent();
     }
 
     static Optional<RatioLimit> find(List<RatioLimit> limits, String caseName, String contestant) {

@@ -30,7 +30,17 @@ public record ScaleResult(
 
     ScaleResult withComplete(double seconds) {
         return new ScaleResult(
-                slots, files, bytes, rows, sealSeconds, wholeSeconds, cpuSeconds, peakBytes, calls, checkpointBytes, seconds);
+                slots,
+                files,
+                bytes,
+                rows,
+                sealSeconds,
+                wholeSeconds,
+                cpuSeconds,
+                peakBytes,
+                calls,
+                checkpointBytes,
+                seconds);
     }
 
     /** Nanoseconds of one slot for a row, landed to sealed. */

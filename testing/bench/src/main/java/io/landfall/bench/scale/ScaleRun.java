@@ -90,7 +90,8 @@ final class ScaleRun implements Closeable {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve(BenchCase.BIG.dataset() + ".odcs.yaml"), BenchCase.BIG.contract());
         Files.writeString(
-                datasets.resolve("sensors-without-rules.odcs.yaml"), MissingNumbers.declaredIn(SampleTables.contract("sensors-without-rules")));
+                datasets.resolve("sensors-without-rules.odcs.yaml"),
+                MissingNumbers.declaredIn(SampleTables.contract("sensors-without-rules")));
         terminal.say(terminal.strong("%d slots".formatted(slots)));
         LandfallContestant started = new LandfallContestant(new ContestantOptions(home, ours, datasets, slots));
         system = started;

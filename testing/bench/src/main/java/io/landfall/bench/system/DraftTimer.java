@@ -19,9 +19,7 @@ final class DraftTimer {
         List<String> command = new ArrayList<>(List.of(home.resolve("landfall").toString(), "draft", file.toString()));
         command.addAll(List.of(options));
         long begin = System.nanoTime();
-        Process draft = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .start();
+        Process draft = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             draft.getOutputStream().close();
             String output = new String(draft.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

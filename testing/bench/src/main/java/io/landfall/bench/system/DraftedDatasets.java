@@ -70,7 +70,8 @@ final class DraftedDatasets {
         List<Column> drafted = editor(draft).contract().columns();
         String renamed = draft;
         for (int i = 0; i < columns.size(); i++) {
-            renamed = renamed.replaceAll("\\b" + drafted.get(i).name() + "\\b", columns.get(i).name());
+            renamed = renamed.replaceAll(
+                    "\\b" + drafted.get(i).name() + "\\b", columns.get(i).name());
         }
         ContractEditor editor = editor(renamed);
         editor.root().put("id", id);

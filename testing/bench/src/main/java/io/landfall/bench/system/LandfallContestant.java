@@ -284,7 +284,8 @@ public final class LandfallContestant implements Contestant {
 
         /** A single file lands on one host, while the others have nothing to do. */
         void allWasSerial() throws IOException {
-            serialBefore = ProcessMeter.threadSeconds(workingProcess(), SERIAL_THREADS) - job.end().cpuSeconds();
+            serialBefore = ProcessMeter.threadSeconds(workingProcess(), SERIAL_THREADS)
+                    - job.end().cpuSeconds();
         }
 
         Pass end(double seconds, double landSeconds, double firstSeconds) throws IOException {
@@ -369,9 +370,12 @@ public final class LandfallContestant implements Contestant {
     }
 
     private void requireAllRows(CaseData data) throws IOException {
-        long stored = events.sealedFiles().stream().mapToLong(file -> file.rows().stored()).sum();
+        long stored = events.sealedFiles().stream()
+                .mapToLong(file -> file.rows().stored())
+                .sum();
         if (stored != data.contents().good()) {
-            throw new IOException("%d rows were stored, not %d".formatted(stored, data.contents().good()));
+            throw new IOException("%d rows were stored, not %d"
+                    .formatted(stored, data.contents().good()));
         }
     }
 

@@ -14,7 +14,8 @@ class ScaleTableTest {
     void countsTheTimeOfARowForEverySlotAndCallsForEveryFile() {
         assertThat(RESULT.nanosARow()).isEqualTo(1_000); // two slots, eight seconds, sixteen million rows
         assertThat(RESULT.callsAFile()).isEqualTo(1.5);
-        assertThat(ScaleTable.line(RESULT)).contains("200 × 5 MB", "9.50 s", "8.00 s", "1,000 ns", "900 MB", "1.50", "45 kB");
+        assertThat(ScaleTable.line(RESULT))
+                .contains("200 × 5 MB", "9.50 s", "8.00 s", "1,000 ns", "900 MB", "1.50", "45 kB");
     }
 
     @Test

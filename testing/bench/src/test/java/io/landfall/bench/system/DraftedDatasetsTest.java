@@ -40,7 +40,8 @@ class DraftedDatasetsTest {
 
         assertThat(merged.dataset()).isEqualTo("copy-1");
         assertThat(merged.columns())
-                .isEqualTo(ContractReader.read("case", checks.getBytes(StandardCharsets.UTF_8)).columns());
+                .isEqualTo(ContractReader.read("case", checks.getBytes(StandardCharsets.UTF_8))
+                        .columns());
         assertThat(merged.reading().nullWordsOf(merged.columns().get(4))).containsExactly("n/a");
         assertThat(merged.reading().mode()).isEqualTo(ReadingRules.Mode.ASK);
         assertThat(merged.series()).isPresent();
