@@ -9,7 +9,7 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
-import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.sheet.Sheet;
@@ -60,7 +60,7 @@ final class MergedAmounts {
             head.body().read(row -> {
                 for (Sheet.Merge merge : byLine.getOrDefault(row.line(), List.of())) {
                     int field = head.columns().indexOf(merge.left());
-                    if (WrittenNumber.of(row.text(field)).isPresent() && Totals.labelField(row) < 0) {
+                    if (WrittenNumber.of(row.text(field)).isPresent() && row.texts().stream().noneMatch(text -> TotalLabel.of(text) == TotalLabel.SURE)) {
                         first.putIfAbsent(columnOfField[field], merge);
                     }
                 }

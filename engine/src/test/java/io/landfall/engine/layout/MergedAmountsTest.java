@@ -39,6 +39,13 @@ class MergedAmountsTest {
     }
 
     @Test
+    void aNameThatResemblesATotalIsAskedAboutToo() throws IOException {
+        book.row("", "Total Energy Ltd", 3, 50).row("", "pear", 4, "").merge("D5:D6");
+
+        assertThat(Reading.answered(SERIES, book.xlsx(), 0).rows()).endsWith("Total Energy Ltd|3|50", "pear|4|0");
+    }
+
+    @Test
     void aMergedPriceRaisesNothing() throws IOException {
         assertThat(Reading.of(SERIES, book).notes()).isEmpty();
     }
