@@ -124,7 +124,7 @@ class SaveFormsTest {
 
         execute(uploading(Map.of("template.docx", template("{{total.figure1}}"))));
         execute(plan.with(Argument.SCHEDULE, Json.pretty(FormSchedule.NONE)));
-        assertThat(report("mine")).containsExactly("4 507,60");
+        assertThat(report("mine")).containsExactly("4 507,60", "Не учтены отклонённые строки файлов: north-03.csv.");
     }
 
     @Test
@@ -179,7 +179,7 @@ class SaveFormsTest {
         assertThat(store.inForce("sales", "mine")).isEmpty();
 
         assertThat(execute(FORM.with(Argument.VERSION, 1))).isEqualTo("«mine» is saved as version 3.");
-        assertThat(report("mine")).containsExactly("5 rows");
+        assertThat(report("mine")).containsExactly("5 rows", "Lacks the rejected rows of: north-03.csv.");
     }
 
     @Test
