@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,12 +49,25 @@ final class CellWriter {
         if (places.size() == 1 && places.get(0).end() - places.get(0).start() == only.length()) {
             write(cell, formats.unrounded(places.get(0), pieces.get(0).scope()));
         } else {
-            text(
-                    cell,
-                    pieces.stream()
-                            .map(piece -> formats.fill(piece.text(), piece.scope()))
-                            .collect(Collectors.joining()));
+            text(cell, joined(pieces));
         }
+    }
+
+    /** The text of a cell of a copy; empty if the cell has a number or a formula. */
+    Optional<String> label(RowLayout.Copy row, int column) {
+        String template = row.isLeftOut() ? "" : row.origin().labels().get(column);
+        if (template == null) {
+            return row.origin().values().contains(column) ? Optional.empty() : Optional.of("");
+        }
+        return Mark.ofColumn(template).isPresent() || Placeholder.in(template).stream().anyMatch(Placeholder::isChart)
+                ? Optional.empty()
+                : Optional.of(joined(pieces(template, row.scope())));
+    }
+
+    private String joined(List<Piece> pieces) {
+        return pieces.stream()
+                .map(piece -> formats.fill(piece.text(), piece.scope()))
+                .collect(Collectors.joining());
     }
 
     /** A header or footer, where {@code &} begins a code, and digits would continue that of a font's size. */

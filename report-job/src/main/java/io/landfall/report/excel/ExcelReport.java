@@ -85,12 +85,12 @@ public final class ExcelReport {
         FormCharts charts = new FormCharts(results, formats, language);
         template.forEach(sheet -> layouts.put(sheet.getSheetName(), new RowLayout((XSSFSheet) sheet, scope)));
         layouts.forEach((name, layout) -> {
-            References references = new References(layouts, layout);
+            References references = new References(layouts, layout, writer);
             XSSFSheet sheet = workbook.getSheet(name);
             new SheetSettings(sheet, layout, references).move(text -> writer.edge(text, scope));
             new SheetFiller(template.getSheet(name), sheet, references, writer, charts).fill(layout.copies());
         });
-        References references = new References(layouts, layout(workbook.getSheetAt(0)));
+        References references = new References(layouts, layout(workbook.getSheetAt(0)), writer);
         for (XSSFName name : workbook.getAllNames()) {
             String before = Objects.toString(name.getRefersToFormula(), "");
             String moved = references.outside(before);

@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Follows the calls of a formula while it is rewritten, for ranges that subtotals interrupt. {@code SUMIF} and the like take no list of
@@ -25,12 +28,21 @@ final class RangeCalls {
     /** These need a range in one piece. All other functions pass its values on to the call around them. */
     private static final Pattern SEARCHING = Pattern.compile(".*LOOKUP|.*MATCH|INDEX|OFFSET|INDIRECT|ROWS|COLUMNS");
 
+    /** An argument with words, which neither a number nor a date can equal. */
+    private static final Pattern CRITERION = Pattern.compile("\\s*,\\s*\"(?<sign><>|=)?(?<words>[\\p{L} *?-]*)\"\\s*(,|$)");
+
     private final StringBuilder text = new StringBuilder();
     private final Deque<Call> open = new ArrayDeque<>();
     private final List<String> wrong = new ArrayList<>();
 
+    /** The texts that a range has in the rows between its runs; empty for a cell whose value is not known yet. */
+    @FunctionalInterface
+    interface Labels {
+        Stream<Optional<String>> read();
+    }
+
     /** A range at its place in the text, with the text of each run. */
-    private record Range(int start, int end, int argument, List<Run> runs, List<String> texts, boolean hasOthers) {}
+    private record Range(int start, int end, int argument, List<Run> runs, List<String> texts, boolean hasOthers, Labels labels) {}
 
     private static final class Call {
         private final String name;
@@ -96,9 +108,9 @@ final class RangeCalls {
         owner().ifPresent(call -> call.hasUnknownRanges = true);
     }
 
-    void range(String whole, List<Run> runs, List<String> texts, boolean hasOthers) {
+    void range(String whole, List<Run> runs, List<String> texts, boolean hasOthers, Labels labels) {
         owner().ifPresent(call -> call.ranges.add(
-                new Range(text.length(), text.length() + whole.length(), call.argument, runs, texts, hasOthers)));
+                new Range(text.length(), text.length() + whole.length(), call.argument, runs, texts, hasOthers, labels)));
     }
 
     private Optional<Call> owner() {
@@ -107,7 +119,12 @@ final class RangeCalls {
 
     void end() {
         Call call = open.poll();
-        if (call == null || call.ranges.stream().noneMatch(Range::hasOthers)) {
+        if (call == null) {
+            return;
+        }
+        Predicate<Range> hasOthers = range -> takesOthers(call, range).orElse(range.hasOthers());
+        if (call.ranges.stream().noneMatch(hasOthers)
+                || call.ranges.stream().anyMatch(range -> !takesOthers(call, range).orElse(true))) {
             return;
         }
         if (call.canSplit()) {
@@ -115,9 +132,26 @@ final class RangeCalls {
                     .mapToObj(run -> ofRun(call, run))
                     .collect(Collectors.joining("+", "(", ""));
             text.replace(call.start, text.length(), sum);
-        } else if (COUNTING.matcher(call.name).matches() && call.ranges.stream().allMatch(Range::hasOthers)) {
+        } else if (COUNTING.matcher(call.name).matches() && call.ranges.stream().allMatch(hasOthers)) {
             wrong.add(call.name.replace("_XLFN.", ""));
         }
+    }
+
+    /** Whether the criterion after a range holds for a row between its runs; empty if that is not known. */
+    private Optional<Boolean> takesOthers(Call call, Range range) {
+        Matcher criterion = CRITERION.matcher(text).region(range.end(), text.length());
+        if (!call.name.matches(".*IFS?") || !criterion.lookingAt()) {
+            return Optional.empty();
+        }
+        boolean isNegated = "<>".equals(criterion.group("sign"));
+        String words = criterion.group("words").replace('?', '.').replaceAll("\\*+", ".*");
+        Pattern equal = Pattern.compile(words.isEmpty() ? "" : "(?isu)(?=.)" + words);
+        List<Optional<String>> labels = range.labels().read().toList();
+        return labels.contains(Optional.<String>empty())
+                ? Optional.empty()
+                : Optional.of(labels.stream()
+                        .flatMap(Optional::stream)
+                        .anyMatch(label -> equal.matcher(label).matches() != isNegated));
     }
 
     private String ofRun(Call call, int run) {

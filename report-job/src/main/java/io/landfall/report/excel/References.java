@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -37,11 +38,13 @@ final class References {
 
     private final Map<String, RowLayout> sheets;
     private final RowLayout own;
+    private final CellWriter writer;
 
     /** Takes the layouts by the names of their sheets, and that of the sheet with the formulas. */
-    References(Map<String, RowLayout> sheets, RowLayout own) {
+    References(Map<String, RowLayout> sheets, RowLayout own, CellWriter writer) {
         this.sheets = sheets;
         this.own = own;
+        this.writer = writer;
     }
 
     /** The formula of a cell, which has a place in the template. */
@@ -93,15 +96,21 @@ final class References {
         String whole = range(
                 reference,
                 new Run(runs.get(0).first(), runs.get(runs.size() - 1).last()));
-        calls.range(whole, runs, ranges(reference, runs), hasValuesBetween(reference, runs));
+        RowLayout layout = layout(reference);
+        int left = column(reference, "left");
+        boolean isOneColumn = left >= 0 && left == column(reference, "right");
+        calls.range(whole, runs, ranges(reference, runs), hasValuesBetween(reference, runs), () -> layout.between(runs)
+                .map(row -> isOneColumn ? writer.label(row, left) : Optional.empty()));
         return whole;
     }
 
     private boolean hasValuesBetween(Matcher reference, List<Run> runs) {
-        int left = CellReference.convertColStringToIndex(reference.group("left").replace("$", ""));
-        int right =
-                CellReference.convertColStringToIndex(reference.group("right").replace("$", ""));
-        return layout(reference).hasValuesBetween(runs, left, right < 0 ? Integer.MAX_VALUE : right);
+        int right = column(reference, "right");
+        return layout(reference).hasValuesBetween(runs, column(reference, "left"), right < 0 ? Integer.MAX_VALUE : right);
+    }
+
+    private static int column(Matcher reference, String side) {
+        return CellReference.convertColStringToIndex(reference.group(side).replace("$", ""));
     }
 
     /** A formula or range outside the cells, such as the print area. */

@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 
@@ -108,12 +109,17 @@ final class RowLayout {
         return runs;
     }
 
-    /** Whether the rows between some runs have values in these columns. */
-    boolean hasValuesBetween(List<Run> runs, int left, int right) {
+    /** The rows between some runs. */
+    Stream<Copy> between(List<Run> runs) {
         return IntStream.range(1, runs.size())
                 .flatMap(at -> IntStream.range(
                         runs.get(at - 1).last() + 1, runs.get(at).first()))
-                .mapToObj(copies::get)
+                .mapToObj(copies::get);
+    }
+
+    /** Whether the rows between some runs have values in these columns. */
+    boolean hasValuesBetween(List<Run> runs, int left, int right) {
+        return between(runs)
                 .filter(copy -> !copy.isLeftOut())
                 .flatMap(copy -> copy.origin().values().stream())
                 .anyMatch(column -> column >= left && column <= right);

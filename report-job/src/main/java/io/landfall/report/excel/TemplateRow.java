@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param marks those that have no counterpart in their own cell, from left to right
  * @param hasOnlyMarks whether it has such marks and nothing else
  * @param values the columns with a number, formula or placeholder
+ * @param labels like {@code texts}, but of all cells with text
  */
 record TemplateRow(
-        int index, Map<Integer, String> texts, List<Mark> marks, boolean hasOnlyMarks, List<Integer> values) {
+        int index, Map<Integer, String> texts, List<Mark> marks, boolean hasOnlyMarks, List<Integer> values, Map<Integer, String> labels) {
 
     static List<TemplateRow> of(XSSFSheet sheet) {
         int last = sheet.getLastRowNum();
@@ -70,13 +71,17 @@ record TemplateRow(
                         || texts.getOrDefault(cell.getColumnIndex(), "").contains("{{"))
                 .map(XSSFCell::getColumnIndex)
                 .toList();
-        return new TemplateRow(index, texts, marks, isBlank && !marks.isEmpty(), values);
+        Map<Integer, String> labels = new TreeMap<>(texts);
+        cells.stream()
+                .filter(cell -> cell.getCellType() == CellType.STRING)
+                .forEach(cell -> labels.putIfAbsent(cell.getColumnIndex(), cell.getStringCellValue()));
+        return new TemplateRow(index, texts, marks, isBlank && !marks.isEmpty(), values, labels);
     }
 
     TemplateRow withoutMark(int place) {
         List<Mark> rest = new ArrayList<>(marks);
         rest.remove(place);
-        return new TemplateRow(index, texts, rest, hasOnlyMarks, values);
+        return new TemplateRow(index, texts, rest, hasOnlyMarks, values, labels);
     }
 
     /** The query for whose rows it is repeated: the first one it names that no section around it is about. */

@@ -126,6 +126,35 @@ class ExcelReportTest {
     }
 
     @Test
+    void aCriterionThatNoSubtotalMeetsKeepsItsWholeRange() throws IOException {
+        write(
+                sheet,
+                "{{#many}}tea|{{many.n}}",
+                "Total {{many.n}}|=B1|{{/many}}",
+                "=SUMIF(A1:A1,\"tea\",B1:B1)|=2*AVERAGEIF(A1:A1,\"te*\",B1:B1)");
+
+        assertThat(lines(filled().getSheetAt(0))).endsWith((300 * 301 / 2) + "|301");
+    }
+
+    @Test
+    void aTypedLabelOfSubtotalsIsNotCounted() throws IOException {
+        write(sheet, "{{#shops}}{{items.shop}}", "Subtotal|{{/shops}}", "=COUNTIF(A1:A1,\"<>South\")");
+
+        assertThat(lines(filled().getSheetAt(0))).endsWith("2");
+    }
+
+    @Test
+    void refusesAMeanWhoseCriterionSubtotalsMeet() {
+        write(
+                sheet,
+                "{{#shops}}{{items.shop}}|{{items.amount}}",
+                "Subtotal|=SUM(B1:B1)|{{/shops}}",
+                "=AVERAGEIF(A1:A1,\"<>South\",B1:B1)");
+
+        assertThatThrownBy(this::filled).hasMessageContainingAll("AVERAGEIF", "A3", "subtotals");
+    }
+
+    @Test
     void refusesAFunctionThatCannotSkipSubtotals() {
         write(sheet, "{{#shops}}{{items.amount}}", "=SUM(A1:A1)|{{/shops}}", "=LARGE(A1:A1,2)");
 
