@@ -9,8 +9,8 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
-import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.layout.secondlook.Doubts;
+import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
@@ -60,7 +60,8 @@ final class MergedAmounts {
             head.body().read(row -> {
                 for (Sheet.Merge merge : byLine.getOrDefault(row.line(), List.of())) {
                     int field = head.columns().indexOf(merge.left());
-                    if (WrittenNumber.of(row.text(field)).isPresent() && row.texts().stream().noneMatch(text -> TotalLabel.of(text) == TotalLabel.SURE)) {
+                    if (WrittenNumber.of(row.text(field)).isPresent()
+                            && row.texts().stream().noneMatch(text -> TotalLabel.of(text) == TotalLabel.SURE)) {
                         first.putIfAbsent(columnOfField[field], merge);
                     }
                 }

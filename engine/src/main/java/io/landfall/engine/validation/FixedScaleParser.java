@@ -10,7 +10,7 @@ import io.landfall.format.text.EightBytes;
 final class FixedScaleParser {
     static final int MAX_SCALE = 6;
 
-    private static final long HIGHEST_BITS = 0x80 * EightBytes.ONES;
+    private static final long HIGHEST_BITS = 0x8080808080808080L;
 
     private final long expected;
 

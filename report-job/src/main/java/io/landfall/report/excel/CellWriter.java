@@ -59,7 +59,8 @@ final class CellWriter {
         if (template == null) {
             return row.origin().values().contains(column) ? Optional.empty() : Optional.of("");
         }
-        return Mark.ofColumn(template).isPresent() || Placeholder.in(template).stream().anyMatch(Placeholder::isChart)
+        return Mark.ofColumn(template).isPresent()
+                        || Placeholder.in(template).stream().anyMatch(Placeholder::isChart)
                 ? Optional.empty()
                 : Optional.of(joined(pieces(template, row.scope())));
     }

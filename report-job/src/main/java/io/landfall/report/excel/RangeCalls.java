@@ -29,7 +29,8 @@ final class RangeCalls {
     private static final Pattern SEARCHING = Pattern.compile(".*LOOKUP|.*MATCH|INDEX|OFFSET|INDIRECT|ROWS|COLUMNS");
 
     /** An argument with words, which neither a number nor a date can equal. */
-    private static final Pattern CRITERION = Pattern.compile("\\s*,\\s*\"(?<sign><>|=)?(?<words>[\\p{L} *?-]*)\"\\s*(,|$)");
+    private static final Pattern CRITERION =
+            Pattern.compile("\\s*,\\s*\"(?<sign><>|=)?(?<words>[\\p{L} *?-]*)\"\\s*(,|$)");
 
     private final StringBuilder text = new StringBuilder();
     private final Deque<Call> open = new ArrayDeque<>();
@@ -42,7 +43,8 @@ final class RangeCalls {
     }
 
     /** A range at its place in the text, with the text of each run. */
-    private record Range(int start, int end, int argument, List<Run> runs, List<String> texts, boolean hasOthers, Labels labels) {}
+    private record Range(
+            int start, int end, int argument, List<Run> runs, List<String> texts, boolean hasOthers, Labels labels) {}
 
     private static final class Call {
         private final String name;
@@ -109,8 +111,8 @@ final class RangeCalls {
     }
 
     void range(String whole, List<Run> runs, List<String> texts, boolean hasOthers, Labels labels) {
-        owner().ifPresent(call -> call.ranges.add(
-                new Range(text.length(), text.length() + whole.length(), call.argument, runs, texts, hasOthers, labels)));
+        owner().ifPresent(call -> call.ranges.add(new Range(
+                text.length(), text.length() + whole.length(), call.argument, runs, texts, hasOthers, labels)));
     }
 
     private Optional<Call> owner() {
@@ -124,7 +126,8 @@ final class RangeCalls {
         }
         Predicate<Range> hasOthers = range -> takesOthers(call, range).orElse(range.hasOthers());
         if (call.ranges.stream().noneMatch(hasOthers)
-                || call.ranges.stream().anyMatch(range -> !takesOthers(call, range).orElse(true))) {
+                || call.ranges.stream()
+                        .anyMatch(range -> !takesOthers(call, range).orElse(true))) {
             return;
         }
         if (call.canSplit()) {

@@ -99,14 +99,19 @@ final class References {
         RowLayout layout = layout(reference);
         int left = column(reference, "left");
         boolean isOneColumn = left >= 0 && left == column(reference, "right");
-        calls.range(whole, runs, ranges(reference, runs), hasValuesBetween(reference, runs), () -> layout.between(runs)
-                .map(row -> isOneColumn ? writer.label(row, left) : Optional.empty()));
+        calls.range(
+                whole,
+                runs,
+                ranges(reference, runs),
+                hasValuesBetween(reference, runs),
+                () -> layout.between(runs).map(row -> isOneColumn ? writer.label(row, left) : Optional.empty()));
         return whole;
     }
 
     private boolean hasValuesBetween(Matcher reference, List<Run> runs) {
         int right = column(reference, "right");
-        return layout(reference).hasValuesBetween(runs, column(reference, "left"), right < 0 ? Integer.MAX_VALUE : right);
+        return layout(reference)
+                .hasValuesBetween(runs, column(reference, "left"), right < 0 ? Integer.MAX_VALUE : right);
     }
 
     private static int column(Matcher reference, String side) {

@@ -26,7 +26,12 @@ import org.jspecify.annotations.Nullable;
  * @param labels like {@code texts}, but of all cells with text
  */
 record TemplateRow(
-        int index, Map<Integer, String> texts, List<Mark> marks, boolean hasOnlyMarks, List<Integer> values, Map<Integer, String> labels) {
+        int index,
+        Map<Integer, String> texts,
+        List<Mark> marks,
+        boolean hasOnlyMarks,
+        List<Integer> values,
+        Map<Integer, String> labels) {
 
     static List<TemplateRow> of(XSSFSheet sheet) {
         int last = sheet.getLastRowNum();
