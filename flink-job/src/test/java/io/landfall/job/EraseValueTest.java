@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Step;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EraseValueTest {
     private static final String OVERLAPPING = "{property: landfall.series, value: overlapping}";
     private static final AtomicLong IDS = new AtomicLong();
+    private static final List<String> SMALL_FILES = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j");
 
     @RegisterExtension
     static final MiniClusterExtension FLINK = RunningJob.cluster();
@@ -54,10 +56,10 @@ class EraseValueTest {
     static void startsTheJob() throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve("small.odcs.yaml"), OfficeDataset.contract("small", ""));
-        // Files that are there at the start settle together.
+        // Files that are there at the start settle together, but a checkpoint during the scan divides them.
         Path small = Files.createDirectories(folder.resolve("inbox/small"));
-        for (String name : List.of("a", "b", "c", "d")) {
-            String more = name.equals("a") ? "Okafor,2026-03-02,2\nB,Okafor,3\n" : name + ",never,6\n";
+        for (String name : SMALL_FILES) {
+            String more = "Okafor-%1$s,2026-03-02,2\n%1$s,Okafor-%1$s,3\n".formatted(name);
             Files.setLastModifiedTime(
                     Files.writeString(small.resolve(name + ".csv"), twentyRows(name) + more),
                     FileTime.from(Instant.parse("2026-04-01T10:00:00Z")));
@@ -75,27 +77,39 @@ class EraseValueTest {
     @Test
     void erasesAnOldVersionFromWhatItSharesWithAnotherFile() throws Exception {
         OfficeDataset sales = new OfficeDataset(job, hdfs, "small");
-        assertThat(job.closed("small", "a.csv", 1).unit())
-                .isEqualTo(job.closed("small", "b.csv", 1).unit());
+        String name = "";
+        for (String each : SMALL_FILES) {
+            if (UnitRef.isOfMany(job.closed("small", each + ".csv", 1).unit())) {
+                name = each;
+            }
+        }
+        assertThat(name).as("a file that shares its unit").isNotEmpty();
+        String file = name + ".csv";
+        String value = "Okafor-" + name;
         sales.awaitIdle();
-        assertThat(hits(erase(sales, "OKAFOR", false)))
-                .containsExactly("a.csv 1 COUNTS [ORIGINAL, ROWS, REJECTED_ROWS]");
-        sales.put("a.csv", twentyRows("a"));
+        assertThat(hits(erase(sales, "OKAFOR-" + name, false)))
+                .containsExactly(file + " 1 COUNTS [ORIGINAL, ROWS, REJECTED_ROWS]");
+        sales.put(file, twentyRows(name));
         long edit = sales.last(Change.Kind.ARRIVAL).number();
 
-        assertThat(hits(erase(sales, "okafor", true))).containsExactly("a.csv 1 OLD [ORIGINAL, ROWS, REJECTED_ROWS]");
-        assertThat(filesWith("Okafor")).hasSizeGreaterThanOrEqualTo(4);
-        ValueSearch done = erase(sales, "Okafor", false);
+        assertThat(hits(erase(sales, "okafor-" + name, true)))
+                .containsExactly(file + " 1 OLD [ORIGINAL, ROWS, REJECTED_ROWS]");
+        assertThat(filesWith(value)).hasSizeGreaterThanOrEqualTo(4);
+        ValueSearch done = erase(sales, value, false);
 
         assertThat(done.others()).isEmpty();
         assertThat(done.unsearched()).isEmpty();
-        assertThat(filesWith("Okafor")).isEmpty();
+        assertThat(filesWith(value)).isEmpty();
         sales.done("verify", "verify", "from", "2000-01-01", "to", "2100-01-01");
         assertThat(sales.ask("undo", "undo", "change", edit).message()).contains("no longer kept");
-        assertThat(sales.done("back", "reinstate", "fileId", "a.csv", "generation", 1))
+        assertThat(sales.done("back", "reinstate", "fileId", file, "generation", 1))
                 .contains("are erased");
-        assertThat(sales.state().counting()).extracting(sales.state()::rows).containsExactly(20L, 20L, 20L, 20L);
-        assertThat(erase(sales, "Okafor", false).hits()).isEmpty();
+        assertThat(sales.state().counting())
+                .extracting(sales.state()::rows)
+                .hasSameSizeAs(SMALL_FILES)
+                .containsOnly(20L, 21L)
+                .containsOnlyOnce(20L);
+        assertThat(erase(sales, value, false).hits()).isEmpty();
     }
 
     @Test
