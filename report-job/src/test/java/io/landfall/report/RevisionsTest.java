@@ -21,6 +21,7 @@ import io.landfall.report.spark.TestSpark;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -117,6 +118,23 @@ class RevisionsTest {
         job().removeErased();
         assertThat(copy).doesNotExist();
         assertThat(DocumentTexts.docx(without)).containsExactly("Quantity 300");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, Quantity 300", "true, Quantity 321"})
+    void aLateEventOfAWithdrawalLeavesTheReportsThatCameAfterIt(boolean isUndone, String total) throws IOException {
+        history.accept("late.csv", 1, "South", "2026-03-20T08:00", "'Jam', 300, 1");
+        Path before = document(report(1, 0));
+        end(march, Decision.Status.WITHDRAWN);
+        if (isUndone) {
+            end(march, Decision.Status.ACCEPTED);
+        }
+        Path after = document(report(1, 0));
+
+        job().remove(march.stored().file(), Instant.EPOCH);
+
+        assertThat(before).doesNotExist();
+        assertThat(DocumentTexts.docx(after)).startsWith(total);
     }
 
     @ParameterizedTest

@@ -247,7 +247,8 @@ public final class ReportJob implements AutoCloseable {
     /** Removes the reports that may contain rows of a withdrawn file, which arrived first at this time. */
     public void remove(FileRef file, Instant since) throws IOException {
         try {
-            outbox.remove(file, followed(file.dataset()).withdrawnAt(file.fileId()), since);
+            FollowedDataset dataset = followed(file.dataset());
+            outbox.remove(file, dataset.withdrawnAt(file.fileId()), since, dataset.lastWithdrawal(file.fileId()));
         } catch (ReportRefusedException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -195,6 +195,25 @@ public final class FollowedDataset {
                 : Set.of();
     }
 
+    /** The number of the last change that withdrew a version at a path, also if that was undone; else {@code Long.MAX_VALUE}. */
+    public long lastWithdrawal(String path) throws IOException {
+        if (!hasHistory()) {
+            return Long.MAX_VALUE;
+        }
+        return read(now -> {
+            DatasetState state = now.state();
+            for (long number = state.versionsAt(path).isEmpty() ? 0 : state.number(); number > 0; number--) {
+                if (now.change(number).stream()
+                        .flatMap(change -> change.versions().stream())
+                        .anyMatch(version ->
+                                version.path().equals(path) && state.status(version) == FileStatus.WITHDRAWN)) {
+                    return number;
+                }
+            }
+            return Long.MAX_VALUE;
+        });
+    }
+
     private boolean hasHistory() throws IOException {
         return locked(known -> known.state().number() > 0
                 || (History.isInForce(files) && known.change(1).isPresent()));

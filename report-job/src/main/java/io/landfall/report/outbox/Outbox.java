@@ -6,6 +6,7 @@ import io.landfall.contract.internal.cloud.CloudFolder;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.Sha256;
+import io.landfall.report.query.Provenance;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -132,9 +133,14 @@ public final class Outbox {
      * Removes the reports that may contain rows of a withdrawn file: its own, and those of periods.
      *
      * @param since when the file arrived first
+     * @param change the number of the withdrawal. Its event can come late or again, so reports from this change on stay.
      */
-    public void remove(FileRef file, Set<String> formerKeys, Instant since) throws IOException {
-        remove(file.dataset(), "*", report -> mayContain(report, file, formerKeys, since));
+    public void remove(FileRef file, Set<String> formerKeys, Instant since, long change) throws IOException {
+        remove(
+                file.dataset(),
+                "*",
+                report -> report.madeFrom().flatMap(Provenance::change).orElse(0L) < change
+                        && mayContain(report, file, formerKeys, since));
     }
 
     void remove(String dataset, String glob, Predicate<ReportRecord> isDue) throws IOException {

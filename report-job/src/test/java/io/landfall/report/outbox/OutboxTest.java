@@ -36,8 +36,8 @@ class OutboxTest {
         Files.writeString(folder.resolve("patients/notes.txt"), "of a person");
         Files.writeString(folder.resolve("patients/broken.json"), "{");
 
-        outbox.remove(new FileRef("patients", FILE.fileId(), 2, FILE.name()), Set.of(), ARRIVED);
-        outbox.remove(new FileRef("nothing-yet", FILE.fileId(), 2, FILE.name()), Set.of(), ARRIVED);
+        outbox.remove(new FileRef("patients", FILE.fileId(), 2, FILE.name()), Set.of(), ARRIVED, Long.MAX_VALUE);
+        outbox.remove(new FileRef("nothing-yet", FILE.fileId(), 2, FILE.name()), Set.of(), ARRIVED, Long.MAX_VALUE);
 
         try (Stream<Path> left = Files.list(folder.resolve("patients"))) {
             assertThat(left.map(path -> path.getFileName().toString()))
