@@ -53,6 +53,8 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final int RETAINED_CHECKPOINTS = 3;
+    private static final int YOUNG_MEGABYTES_PER_SLOT = 40;
+    private static final int MAX_YOUNG_MEGABYTES = 240;
 
     /**
      * Ports of the two processes.
@@ -94,11 +96,13 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
     /** Options of the TaskManager's virtual machine. */
     public List<String> taskManagerJvm() {
         // Flink starts with the largest heap, which fills with garbage before any of it is collected.
-        // This one grows only while collections take more than a twentieth of the time. It can shrink when idle.
+        // This one grows only while collections take more than a twentieth of the time.
+        // When idle, only the old generation shrinks, so the young one has a fixed size.
+        int youngMegabytes = Math.min(YOUNG_MEGABYTES_PER_SLOT * slots, MAX_YOUNG_MEGABYTES);
         return words(ProcessMemoryUtils.generateJvmParametersStr(taskManagerMemory())
                 .replaceFirst(
                         "-Xms\\d+",
-                        "-XX:InitialHeapSize=448m -XX:MinHeapSize=160m -XX:NewSize=96m -XX:GCTimeRatio=19"
+                        "-XX:InitialHeapSize=448m -XX:MinHeapSize=160m -Xmn" + youngMegabytes + "m -XX:GCTimeRatio=19"
                                 + " -XX:+UseAdaptiveSizePolicyWithSystemGC" + SLOW_TIMERS));
     }
 
