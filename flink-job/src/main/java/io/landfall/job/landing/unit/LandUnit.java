@@ -210,7 +210,11 @@ public final class LandUnit {
                     return meanwhile.get();
                 }
                 unit = grown(claim, unit);
-                manifest = commit(claim, unit);
+                manifest = manifestOf(claim, unit);
+                meanwhile = commit(claim, manifest);
+                if (meanwhile.isPresent()) {
+                    return meanwhile.get();
+                }
             }
             if (!storing.publish(manifest, unit.files())) {
                 toProveFirst.put(claim.about(), UNITS_AFTER_FAILED_PROOF);
@@ -252,7 +256,7 @@ public final class LandUnit {
                 unit.repeated());
     }
 
-    private Manifest commit(Claim claim, Examined unit) throws IOException {
+    private Manifest manifestOf(Claim claim, Examined unit) throws IOException {
         DatasetContract contract = unit.contract();
         List<LandedFile> files = landed(unit);
         // After a rollback, release 1.1 would not compare the keys of different splits.
@@ -262,7 +266,7 @@ public final class LandUnit {
         Optional<SqlInputs> sql = contract.sql().isPresent()
                 ? Optional.of(SqlInputs.now(contract.sql().get(), hdfs))
                 : Optional.empty();
-        Manifest manifest = new Manifest(
+        return new Manifest(
                 claim.unit(),
                 claim.date(),
                 contract.version(),
@@ -272,19 +276,29 @@ public final class LandUnit {
                 splits,
                 sql,
                 claim.ownAnswers());
-        if (splits.isEmpty()) {
-            return manifest; // all that is to be known of it stands in the ledger
+    }
+
+    /** Writes the manifest, or returns the one that another TaskManager has written first. */
+    private Optional<Manifest> commit(Claim claim, Manifest manifest) throws IOException {
+        if (manifest.splits().isEmpty()) {
+            return Optional.empty(); // all that is to be known of it stands in the ledger
         }
         if (!claim.unit().isOfMany()
                 && !Commits.of(hdfs).isInForce()) { // by this, release 1.1 recognises copies after a rollback
-            LandedFile file = files.get(0);
+            LandedFile file = manifest.files().get(0);
             hdfs.write(
                     Layout.content(claim.about(), file.sha256()),
                     Json.bytes(Map.of("file", file.file(), "raw", file.raw())));
         }
-        hdfs.write(Layout.manifest(claim.unit(), claim.date()), manifest.bytes());
-
-        return manifest;
+        String path = Layout.manifest(claim.unit(), claim.date());
+        if (hdfs.writeNew(path, manifest.bytes())) {
+            return Optional.empty();
+        }
+        Optional<Manifest> first = landedBefore(claim);
+        if (first.isEmpty()) {
+            hdfs.write(path, manifest.bytes()); // in place of a damaged one
+        }
+        return first;
     }
 
     /** Only a file that goes on makes later ones with its content duplicates. */
