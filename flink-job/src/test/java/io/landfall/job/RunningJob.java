@@ -9,14 +9,18 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.InboxSource;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
+import io.landfall.job.landing.claim.ClaimFiles;
 import io.landfall.job.parsing.RawSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -24,12 +28,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.RestartStrategyOptions;
@@ -207,6 +213,35 @@ public final class RunningJob implements AutoCloseable {
                     .isBefore(deadline);
             LockSupport.parkNanos(50_000_000);
         }
+    }
+
+    /**
+     * Moves a folder of new files into the inbox. They are claimed beforehand, since a scan or a checkpoint may divide them.
+     *
+     * @param below its place in the dataset's folder: empty, or ending with a slash
+     */
+    void dropAsOneUnit(String dataset, String below, Path prepared) throws IOException {
+        Hdfs store = Hdfs.connect(hdfs().root());
+        String contract =
+                new JobContracts(() -> store).of(dataset).orElseThrow().sha256();
+        Instant modified = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        List<SettledFile> settled = new ArrayList<>();
+        try (Stream<Path> files = Files.list(prepared)) {
+            for (Path file : files.toList()) {
+                Files.setLastModifiedTime(file, FileTime.from(modified));
+                settled.add(new SettledFile(
+                        dataset,
+                        contract,
+                        below + file.getFileName(),
+                        Files.size(file),
+                        modified,
+                        modified,
+                        Optional.empty(),
+                        List.of()));
+            }
+        }
+        assertThat(new ClaimFiles(store).claim(dataset, settled)).hasSize(1);
+        Files.move(prepared, inbox().resolve(dataset).resolve(below), StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override

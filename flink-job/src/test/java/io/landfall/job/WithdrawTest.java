@@ -6,34 +6,22 @@ import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventType;
-import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
-import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.ClaimedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.apache.hadoop.fs.LocatedFileStatus;
@@ -66,34 +54,12 @@ class WithdrawTest {
         Files.writeString(datasets.resolve("wards.odcs.yaml"), contract("wards", companions));
         Files.writeString(datasets.resolve("visits.odcs.yaml"), contract("visits", companions));
         job = RunningJob.start(folder, datasets, SETTLE, RANGE_BYTES);
-        dropAsOneUnit(
-                AppliedContracts.of(job.hdfs(), datasets)
-                        .of("patients")
-                        .orElseThrow()
-                        .sha256(),
-                new TreeMap<>(Map.of(
-                        "monday.csv", "Zhavoronkova,41\nQuillfeather,-2\n",
-                        "tuesday.csv", "Ostrogradsky,63\nBrambleworth,x\n",
-                        "friday.csv", "Happenstance,7\n",
-                        "sunday.csv", "Fotheringham,8\n")));
-    }
-
-    /** Claims the files together beforehand, since they may settle in different scans. */
-    private static void dropAsOneUnit(String contract, SortedMap<String, String> files) throws IOException {
-        Instant modified = Instant.parse("2026-03-02T10:00:00Z");
         Path prepared = Files.createDirectories(folder.resolve("prepared"));
-        List<ClaimedFile> claimed = new ArrayList<>();
-        for (Map.Entry<String, String> file : files.entrySet()) {
-            Path written = Files.writeString(prepared.resolve(file.getKey()), "name,age\n" + file.getValue());
-            Files.setLastModifiedTime(written, FileTime.from(modified));
-            FileRef first = new FileRef("patients", FileRef.idOf("patients", file.getKey()), 1, file.getKey());
-            claimed.add(
-                    new ClaimedFile(first, Files.size(written), modified, Instant.now(), Optional.empty(), List.of()));
-        }
-        UnitRef unit = new UnitRef("patients", "u0123456789abcdef");
-        Claim claim = new Claim(unit, LocalDate.of(2026, 3, 2), contract, claimed, Optional.empty());
-        Hdfs.connect(job.hdfs().root()).write(Layout.claim(unit), Json.bytes(claim));
-        Files.move(prepared, job.inbox().resolve("patients"), StandardCopyOption.ATOMIC_MOVE);
+        Files.writeString(prepared.resolve("monday.csv"), "name,age\nZhavoronkova,41\nQuillfeather,-2\n");
+        Files.writeString(prepared.resolve("tuesday.csv"), "name,age\nOstrogradsky,63\nBrambleworth,x\n");
+        Files.writeString(prepared.resolve("friday.csv"), "name,age\nHappenstance,7\n");
+        Files.writeString(prepared.resolve("sunday.csv"), "name,age\nFotheringham,8\n");
+        job.dropAsOneUnit("patients", "", prepared);
     }
 
     private static String contract(String dataset, String property) {

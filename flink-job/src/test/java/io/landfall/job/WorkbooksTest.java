@@ -124,7 +124,7 @@ class WorkbooksTest {
         Files.write(together.resolve("l.csv"), csv("L,1"));
         Files.write(together.resolve("l.xlsx"), book(HEADER + "L,1"));
         Files.write(together.resolve("m.csv"), csv("M,1"));
-        Files.move(together, job.inbox().resolve("twice/many"));
+        job.dropAsOneUnit("twice", "many/", together);
 
         LedgerEntry second = job.closed("twice", "many/l.xlsx", 1);
         assertThat(second.unit()).isEqualTo(job.closed("twice", "many/l.csv", 1).unit());
