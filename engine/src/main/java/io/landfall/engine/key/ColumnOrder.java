@@ -7,11 +7,13 @@ public final class ColumnOrder {
     private long previous;
     private boolean ascends = true;
     private boolean descends = true;
+    private boolean isStrict = true;
     private long headEnd;
     private long tailStart;
 
     /** Adds the next row. */
     public void add(long number, long position) {
+        isStrict &= number > greatest || number < least;
         least = Math.min(least, number);
         greatest = Math.max(greatest, number);
         if (ascends || descends) {
@@ -21,6 +23,11 @@ public final class ColumnOrder {
             tailStart = number == previous ? tailStart : position;
             previous = number;
         }
+    }
+
+    /** Whether each number was outside the bounds of the earlier ones, so that no key has repeated. */
+    public boolean isStrict() {
+        return isStrict;
     }
 
     KeyFile.Span bounds() {

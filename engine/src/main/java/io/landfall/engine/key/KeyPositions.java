@@ -5,6 +5,8 @@ import static io.landfall.engine.key.KeySink.POSITION;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.LongBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,10 @@ public final class KeyPositions implements Closeable {
     private @Nullable SpillFile file;
     private long slots;
     private long size;
+    private long expected;
+
+    /** Keys that need no table yet, as pairs of hash and rest. */
+    private final List<LongBuffer> appended = new ArrayList<>();
 
     public KeyPositions() {
         this(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
@@ -37,8 +43,28 @@ public final class KeyPositions implements Closeable {
     /** Makes room for further keys. Keys that come from another table need it: in their order they would crowd a growing one. */
     public void reserve(long keys) throws IOException {
         if (3 * (size + keys) > 2 * slots) {
-            resize(Math.max(MIN_SLOTS, 2 * Math.max(slots, size + keys)));
+            resize(Math.max(MIN_SLOTS, 2 * Math.max(Math.max(slots, expected), size + keys)));
         }
+    }
+
+    /** The same, but without making a table that may not be needed. */
+    public void expect(long keys) throws IOException {
+        if (slots > 0) {
+            reserve(keys);
+        } else {
+            expected = keys;
+        }
+    }
+
+    /** Whether {@link #append} can take so many keys: there is no table yet, and the heap has room. */
+    public boolean canAppend(int keys) {
+        return slots == 0 && 2 * (size + keys) * KeySink.BYTES <= maxHeapBytes;
+    }
+
+    /** Keeps pairs of hash and rest that are known to be new. They move into a table only if another key is {@link #put}. */
+    public void append(long[] keys) {
+        appended.add(LongBuffer.wrap(keys));
+        size += keys.length / 2;
     }
 
     /** Returns the position that the key has already, or keeps it and returns 0. The arguments are those of {@link KeySink}. */
@@ -61,7 +87,7 @@ public final class KeyPositions implements Closeable {
 
     /** Passes on the keys whose positions are at most one, or at least another. */
     void eachOutside(long upTo, long from, KeySink sink) throws IOException {
-        for (LongBuffer words : segments) {
+        for (LongBuffer words : appended.isEmpty() ? List.of(segments) : appended) {
             for (int at = 0; at < words.limit(); at += 2) {
                 // Free slots become negative. Half of all slots are free, so a branch for them would be mispredicted.
                 long before = (words.get(at + 1) & POSITION) - 1;
@@ -76,6 +102,8 @@ public final class KeyPositions implements Closeable {
         try (KeyPositions old = new KeyPositions(maxHeapBytes)) {
             old.segments = segments;
             old.file = file;
+            old.appended.addAll(appended);
+            appended.clear();
             segments = new LongBuffer[(int) ((wanted + SEGMENT_SLOTS - 1) >>> SEGMENT_BITS)];
             SpillFile spilled = wanted * KeySink.BYTES > maxHeapBytes ? new SpillFile() : null;
             file = spilled;
@@ -97,6 +125,8 @@ public final class KeyPositions implements Closeable {
     @Override
     public void close() throws IOException {
         segments = new LongBuffer[0];
+        appended.clear();
+        expected = 0;
         slots = 0;
         size = 0;
         if (file != null) {

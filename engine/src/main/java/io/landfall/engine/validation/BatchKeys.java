@@ -120,4 +120,14 @@ final class BatchKeys {
     long rest(int n) {
         return (others[n] & ~KeySink.POSITION) | positions[n];
     }
+
+    /** The hash and the rest of each row. */
+    long[] pairs() {
+        long[] pairs = new long[2 * size];
+        for (int n = 0; n < size; n++) {
+            pairs[2 * n] = hash(n);
+            pairs[2 * n + 1] = rest(n);
+        }
+        return pairs;
+    }
 }

@@ -98,7 +98,7 @@ final class UniqueKeys {
             first = context;
             // The only split may be that of a preview, which reads few of its rows.
             for (int key = 0; key < keys.size() && context.split().count() > 1; key++) {
-                seen.positions(key).reserve(context.range().rows());
+                seen.positions(key).expect(context.range().rows());
             }
         }
         return first;
@@ -121,10 +121,16 @@ final class UniqueKeys {
             List<ColumnVector> columns =
                     key.columns().stream().map(vectors::get).toList();
             hashes.begin(batch, lineBefore, columns, broken);
+            boolean areNew = false;
             for (int column = 0; column < columns.size(); column++) {
                 hashes.add(columns.get(column), seen.order(index, column));
+                areNew |= seen.order(index, column).isStrict();
             }
             KeyPositions positions = seen.positions(index);
+            if (areNew && positions.canAppend(hashes.size())) {
+                positions.append(hashes.pairs());
+                continue;
+            }
             for (int n = 0; n < hashes.size(); n++) {
                 long earlier = positions.put(hashes.hash(n), hashes.rest(n));
                 if (earlier > 0) {

@@ -47,4 +47,22 @@ class SpilledKeysTest {
                             .toList());
         }
     }
+
+    @Test
+    void findsAppendedKeysOnceAnotherIsPut() throws IOException {
+        try (KeyPositions table = new KeyPositions(16 << 10)) {
+            table.expect(400);
+            int count = 0;
+            while (table.canAppend(1)) {
+                count++;
+                table.append(new long[] {Long.reverse(count), count});
+            }
+
+            assertThat(count).as("half of the memory").isEqualTo(512);
+            for (int n = 1; n <= count; n++) {
+                assertThat(table.put(Long.reverse(n), 1_000)).isEqualTo(n);
+            }
+            assertThat(table.put(7, 1_000)).isZero();
+        }
+    }
 }

@@ -121,6 +121,16 @@ class RejectRepeatedKeysTest {
     }
 
     @Test
+    void rejectsARepeatBehindManyBatchesOfAscendingKeys() throws Exception {
+        Sent file = new Sent(
+                n -> "T-" + (n == 30_000 ? 17 : n) + ",," + (n == 90_000 ? 20_000 : n) + ",1", 120_000, 500_000);
+
+        assertThat(parts(file.check(file.store())))
+                .filteredOn(part -> part.startsWith("quarantine/"))
+                .hasSize(2);
+    }
+
+    @Test
     void rejectsASecondCopyOfSortedRows() throws Exception {
         Sent file = new Sent(n -> "T-" + n % 190 + ",," + n % 190 + ",1");
 
@@ -151,10 +161,15 @@ class RejectRepeatedKeysTest {
         private final Manifest manifest;
 
         Sent(IntFunction<String> line) throws IOException {
-            lines = IntStream.range(0, ROWS).mapToObj(line).toList();
+            this(line, ROWS, 1_024);
+        }
+
+        Sent(IntFunction<String> line, int rows, int rangeBytes) throws IOException {
+            lines = IntStream.range(0, rows).mapToObj(line).toList();
             byte[] text = (String.join(",", COLUMNS) + "\n" + String.join("\n", lines) + "\n").getBytes(UTF_8);
             hdfs.write("raw/original", text);
-            Inspection found = new InspectContent(CONTRACT, 1_024).again(new BytesOriginal(text), Optional.empty());
+            Inspection found =
+                    new InspectContent(CONTRACT, rangeBytes).again(new BytesOriginal(text), Optional.empty());
             LandedFile file = new LandedFile(
                     new FileRef("tickets", FileRef.idOf("tickets", "a.csv"), 1, "a.csv"),
                     text.length,
