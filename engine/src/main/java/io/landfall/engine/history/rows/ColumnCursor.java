@@ -1,7 +1,9 @@
 package io.landfall.engine.history.rows;
 
 import java.io.IOException;
+import java.util.Objects;
 import org.apache.parquet.bytes.ByteBufferInputStream;
+import org.apache.parquet.bytes.BytesUtils;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Dictionary;
 import org.apache.parquet.column.Encoding;
@@ -14,7 +16,7 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in one column of a row group, which only moves forward. It calls Parquet's decoders itself, so that it can skip many values
+ * A place in one column of a row group, which only moves forward. It calls the decoders itself, so that it can skip many values
  * at once. Parts have flat columns and pages of version 1. It throws as {@link PartInput#decode} does.
  */
 final class ColumnCursor {
@@ -29,7 +31,7 @@ final class ColumnCursor {
     private long position;
 
     /** The decoders of a page, and the position behind its last row. */
-    private record Page(ValuesReader levels, ValuesReader values, long end) {}
+    private record Page(RunLengthValues levels, ValuesReader values, boolean hasIds, long end) {}
 
     ColumnCursor(PartInput input, ColumnDescriptor column, CellType type, PageReader pages) throws IOException {
         this.input = input;
@@ -75,11 +77,7 @@ final class ColumnCursor {
             page = pageWith(wanted);
         }
         int rows = (int) (wanted - position);
-        int values = isOptional ? 0 : rows;
-        ValuesReader levels = page.levels();
-        for (int row = 0; isOptional && row < rows; row++) {
-            values += levels.readInteger();
-        }
+        int values = isOptional ? page.levels().skipAndCount(rows) : rows;
         if (values > 0) {
             page.values().skip(values);
         }
@@ -94,22 +92,44 @@ final class ColumnCursor {
             next = (DataPageV1) pages.readPage();
         }
         Encoding encoding = next.getValueEncoding();
-        ValuesReader levels = next.getDlEncoding().getValuesReader(column, ValuesType.DEFINITION_LEVEL);
-        ValuesReader values = encoding.usesDictionary()
-                ? encoding.getDictionaryBasedValuesReader(column, ValuesType.VALUES, dictionary)
-                : encoding.getValuesReader(column, ValuesType.VALUES);
         ByteBufferInputStream bytes = next.getBytes().toInputStream();
-        levels.initFromPage(next.getValueCount(), bytes);
-        values.initFromPage(next.getValueCount(), bytes);
-        return new Page(levels, values, position + next.getValueCount());
+        if (isOptional && next.getDlEncoding() != Encoding.RLE) {
+            throw new IOException("definition levels are encoded as " + next.getDlEncoding());
+        }
+        PackedBytes levels = new PackedBytes(bytes, isOptional ? BytesUtils.readIntLittleEndian(bytes) : 0);
+        return new Page(
+                new RunLengthValues(levels, 1),
+                values(encoding, next.getValueCount(), bytes),
+                encoding.usesDictionary(),
+                position + next.getValueCount());
+    }
+
+    private ValuesReader values(Encoding encoding, int rows, ByteBufferInputStream bytes) throws IOException {
+        if (encoding.usesDictionary()) {
+            int width = bytes.available() > 0 ? bytes.read() : 0;
+            return new RunLengthValues(new PackedBytes(bytes, bytes.available()), width);
+        }
+        if (encoding == Encoding.DELTA_BINARY_PACKED) {
+            return new DeltaValues(new PackedBytes(bytes, bytes.available()), rows);
+        }
+        if (encoding == Encoding.PLAIN && physical == PrimitiveTypeName.BOOLEAN) {
+            return RunLengthValues.ofBooleans(new PackedBytes(bytes, bytes.available()));
+        }
+        ValuesReader values = encoding.getValuesReader(column, ValuesType.VALUES);
+        values.initFromPage(rows, bytes);
+        return values;
     }
 
     private void take(Cells cells, int from, int to) {
-        ValuesReader levels = page.levels();
+        RunLengthValues levels = page.levels();
         ValuesReader values = page.values();
         for (int row = from; row < to; row++) {
             if (isOptional && levels.readInteger() == 0) {
                 cells.missing[row] = true;
+                continue;
+            }
+            if (page.hasIds()) {
+                lookUp(cells, row, values.readInteger());
                 continue;
             }
             switch (physical) {
@@ -123,5 +143,18 @@ final class ColumnCursor {
             }
         }
         position += to - from;
+    }
+
+    private void lookUp(Cells cells, int row, int id) {
+        Dictionary words = Objects.requireNonNull(dictionary);
+        switch (physical) {
+            case INT32 -> cells.numbers[row] = words.decodeToInt(id);
+            case INT64 -> cells.numbers[row] = words.decodeToLong(id);
+            case DOUBLE -> cells.numbers[row] = Double.doubleToRawLongBits(words.decodeToDouble(id));
+            case FLOAT -> cells.numbers[row] = Double.doubleToRawLongBits(words.decodeToFloat(id));
+            case BOOLEAN -> cells.numbers[row] = words.decodeToBoolean(id) ? 1 : 0;
+            case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 ->
+                cells.setText(row, words.decodeToBinary(id).getBytesUnsafe());
+        }
     }
 }
