@@ -114,7 +114,7 @@ final class Comparisons {
         List<RowSet> theirs =
                 pairs.stream().map(paired -> paired.theirs().rows()).toList();
         boolean isAny = theirs.stream().anyMatch(rows -> !rows.isEmpty());
-        List<Paired> equal = by == By.KEY && isAny ? equal(version, others, theirs) : pairs;
+        List<Paired> equal = by == By.KEY && isAny ? equal(version, others, pairs, theirs) : pairs;
         // A date that is not compared does not make equal rows a repetition.
         RowSet dated = isAny && (by == By.KEY || shape.pairsShareTime(by)) ? dated(version) : RowSet.NONE;
         List<Shared> all = new ArrayList<>();
@@ -163,10 +163,13 @@ final class Comparisons {
         return side(version, RowSet.ALL, block -> shape.hashes(block, By.LABELS));
     }
 
-    private List<Paired> equal(Version version, List<Version> others, List<RowSet> theirs) throws IOException {
+    /** Only rows that share their key can be equal. */
+    private List<Paired> equal(Version version, List<Version> others, List<Paired> byKey, List<RowSet> theirs)
+            throws IOException {
         Function<Block, RowHashes> hashes = block -> shape.addValues(block, shape.hashes(block, By.KEY), false);
+        RowSet mine = byKey.size() == 1 ? byKey.get(0).mine().rows() : RowSet.ALL;
         return join.pair(
-                side(version, RowSet.ALL, hashes),
+                side(version, mine, hashes),
                 IntStream.range(0, others.size())
                         .mapToObj(i -> side(others.get(i), theirs.get(i), hashes))
                         .toList(),
