@@ -2,6 +2,7 @@ package io.landfall.engine.unusual;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -114,9 +115,9 @@ public final class Baseline {
         List<Profile> before = take(files.headSet(file, false).descendingIterator(), MAX_FILES);
         List<Profile> after =
                 take(files.tailSet(file, false).iterator(), Math.max(MAX_FILES / 2, MAX_FILES - before.size()));
-        return after.isEmpty()
-                ? before
-                : merged(after, before.subList(0, Math.min(before.size(), MAX_FILES - after.size())));
+        Collections.reverse(after);
+        after.addAll(before.subList(0, Math.min(before.size(), MAX_FILES - after.size())));
+        return after;
     }
 
     private static List<Profile> merged(Collection<Profile> some, Collection<Profile> others) {

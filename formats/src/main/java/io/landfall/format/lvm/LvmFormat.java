@@ -16,9 +16,12 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** LabVIEW's measurement text: settings, then segments that each have a header and a line for each sample. */
 public final class LvmFormat implements Format {
+    private static final Pattern HEAD =
+            Pattern.compile("LabVIEWMeasurement,*+(Writer_|Reader_|Separator|X_Columns|Descr|\\*).*");
 
     @Override
     public FileFormat id() {
@@ -27,8 +30,7 @@ public final class LvmFormat implements Format {
 
     @Override
     public boolean recognises(Container.Document document, String head) {
-        return Format.printableFrom("L", head)
-                .matches("LabVIEWMeasurement,*+(Writer_|Reader_|Separator|X_Columns|Descr|\\*).*");
+        return HEAD.matcher(Format.printableFrom("L", head)).matches();
     }
 
     @Override

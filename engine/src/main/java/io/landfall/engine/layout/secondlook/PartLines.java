@@ -5,6 +5,7 @@ import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,10 @@ final class PartLines {
             .distinct()
             .toList();
 
+    private static final BitSet INITIALS = BEGINNINGS.stream()
+            .mapToInt(words -> folded(words.charAt(0)))
+            .collect(BitSet::new, BitSet::set, BitSet::or);
+
     /** Of the indented rows of a text, by their lines. */
     private final Map<Long, Integer> spaces = new HashMap<>();
 
@@ -40,12 +45,20 @@ final class PartLines {
         while (from < label.length() && " -–—(".indexOf(label.charAt(from)) >= 0) {
             from++;
         }
+        if (from == label.length() || !INITIALS.get(folded(label.charAt(from)))) {
+            return false;
+        }
         for (String beginning : BEGINNINGS) {
             if (label.regionMatches(true, from, beginning, 0, beginning.length())) {
                 return Vocabulary.starts(Meaning.PART, label);
             }
         }
         return false;
+    }
+
+    /** As {@link String#regionMatches} ignores the case. */
+    private static char folded(char letter) {
+        return Character.toLowerCase(Character.toUpperCase(letter));
     }
 
     void add(Row row) {
