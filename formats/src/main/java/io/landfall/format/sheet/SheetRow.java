@@ -13,9 +13,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A view of a stored row. Texts are made only when they are asked for. */
 final class SheetRow extends TypedCells {
+
+    private static final String[] NO_TEXTS = {};
 
     final byte[] data;
 
@@ -26,6 +29,9 @@ final class SheetRow extends TypedCells {
     private final int start;
     private final int flagsOfAny;
     private final int flagsOfAll;
+
+    /** Several rules ask for the same text. */
+    private @Nullable String[] texts = NO_TEXTS;
 
     SheetRow(Sheet sheet, byte[] data, int start, int[] fieldOfColumn, int fields) {
         this.sheet = sheet;
@@ -75,7 +81,15 @@ final class SheetRow extends TypedCells {
         if (places[field] == 0) {
             return "";
         }
-        return type(field) == CellType.FORMULA ? BookBuilder.NO_VALUE : StoredCell.text(data, places[field]);
+        if (texts.length == 0) {
+            texts = new String[places.length];
+        }
+        String text = texts[field];
+        if (text == null) {
+            text = type(field) == CellType.FORMULA ? BookBuilder.NO_VALUE : StoredCell.text(data, places[field]);
+            texts[field] = text;
+        }
+        return text;
     }
 
     @Override
