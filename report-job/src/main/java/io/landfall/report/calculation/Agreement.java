@@ -1,10 +1,12 @@
 package io.landfall.report.calculation;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.poi.ss.formula.WorkbookEvaluator;
 import org.apache.poi.ss.formula.eval.BlankEval;
 import org.apache.poi.ss.formula.eval.BoolEval;
@@ -22,6 +24,12 @@ import org.apache.poi.xssf.usermodel.XSSFCell;
  */
 final class Agreement {
     private static final Set<String> OVER_ARRAYS = Set.of("SUM", "MIN", "MAX", "SUMPRODUCT");
+    private static final Set<String> OF_ONE_ROW =
+            Set.of("IF", "IFERROR", "AND", "OR", "ABS", "INT", "ROUND", "ROUNDUP", "ROUNDDOWN", "MIN", "MAX");
+
+    /** POI calculates the operators before this function over whole ranges. */
+    private static final Pattern ARRAY_MODE = Pattern.compile("(?i)INDEX\\(");
+
     private static final Pattern OF_CALENDAR = Pattern.compile("YEAR|MONTH|WEEK|DAY|DATE|NOW");
     private static final Pattern NUMBER_FORMAT = Pattern.compile("\\$?(#,##0|0+)(\\.0+)?%?");
     private static final Pattern DATE_FORMAT =
@@ -39,8 +47,26 @@ final class Agreement {
         this.isRussian = language.equals("ru");
     }
 
-    boolean holds(Term formula) {
-        return (!formula.isArray() || cell.isPartOfArrayFormulaGroup()) && agrees(formula);
+    boolean holds(Term written) {
+        Term formula = cell.isPartOfArrayFormulaGroup()
+                        || ARRAY_MODE.matcher(written.text()).find()
+                ? written
+                : inOwnRow(written);
+        return (!formula.isArray() || cell.isPartOfArrayFormulaGroup() || Matrices.startsInItsCell(formula))
+                && !NumbersAsText.isCall(formula)
+                && agrees(formula);
+    }
+
+    /** In {@code Prices*2}, a column stands for its cell in the formula's row. */
+    private Term inOwnRow(Term term) {
+        if (!term.isOperator() && !OF_ONE_ROW.contains(term.operation())) {
+            return term;
+        }
+        List<Term> arguments = term.arguments().stream()
+                .map(argument -> term.isOperator() ? argument.inRow(cell.getRowIndex()) : argument)
+                .map(this::inOwnRow)
+                .toList();
+        return new Term(term.text(), term.operation(), arguments, Optional.empty());
     }
 
     /** Whether other ordinary rows may end the agreement that {@link #holds} has found. */
@@ -49,12 +75,20 @@ final class Agreement {
     }
 
     private boolean agrees(Term term) {
+        if (term.operation().equals("AREAS")) {
+            return isReferences(term.arguments().get(0));
+        }
         return term.operation().isEmpty()
                 || (Parameter.of(term.operation(), 0).isPresent()
                         && IntStream.range(0, term.arguments().size()).allMatch(index -> agrees(term, index))
                         && !(cell.getSheet().getWorkbook().isDate1904()
                                 && OF_CALENDAR.matcher(term.operation()).find())
-                        && new KnownDifferences(this::all, isRussian).noneIn(term));
+                        && new KnownDifferences(this::all, isRussian, cell).noneIn(term));
+    }
+
+    private static boolean isReferences(Term term) {
+        return term.area().isPresent()
+                || (term.operation().equals(",") && term.arguments().stream().allMatch(Agreement::isReferences));
     }
 
     private boolean agrees(Term call, int index) {
@@ -62,6 +96,9 @@ final class Agreement {
         Parameter parameter = Parameter.of(call.operation(), index).orElseThrow();
         if (parameter == Parameter.CRITERION && isSignAndNumber(argument)) {
             return criterion(argument, call.arguments().get(index - 1));
+        }
+        if (NumbersAsText.isCall(argument)) {
+            return call.operation().equals("*") && agrees(argument);
         }
         if (!agrees(argument) || (argument.isArray() && !takesArray(call, parameter, argument))) {
             return false;
@@ -90,6 +127,9 @@ final class Agreement {
     }
 
     private boolean takesArray(Term call, Parameter parameter, Term array) {
+        if (Matrices.isCall(array) && !call.isOperator()) {
+            return Matrices.isTakenBy(call) && parameter != Parameter.NUMBER;
+        }
         if (call.isOperator() || call.operation().equals("IF")) {
             return !call.operation().equals("&") && (call.isOperator() || cell.isPartOfArrayFormulaGroup());
         }
@@ -154,7 +194,9 @@ final class Agreement {
     private static boolean isNumeric(Term term) {
         return term.operation().isEmpty()
                 ? term.area().isEmpty() && !term.text().contains("\"")
-                : (term.isOperator() && !term.operation().equals("&")) || OVER_ARRAYS.contains(term.operation());
+                : (term.isOperator() && !term.operation().equals("&"))
+                        || OVER_ARRAYS.contains(term.operation())
+                        || Matrices.isCall(term);
     }
 
     private boolean convertsToNumber(ValueEval value) {
@@ -183,8 +225,9 @@ final class Agreement {
 
     /** False also if the term's values are not known. */
     private boolean all(Term term, Predicate<ValueEval> condition) {
-        if (term.area().isPresent()) {
-            return term.area().get().values().allMatch(condition);
+        Optional<Stream<ValueEval>> values = term.values();
+        if (values.isPresent()) {
+            return values.get().allMatch(condition);
         }
         // Without brackets, POI takes a function without arguments for a constant.
         return !term.isArray()

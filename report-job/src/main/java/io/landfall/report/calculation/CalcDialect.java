@@ -24,7 +24,7 @@ final class CalcDialect {
 
     /** Functions that need a prefix in files, which libraries for writing workbooks do not add. */
     private static final Pattern NEWER = Pattern.compile(
-            "AGGREGATE|CONCAT|TEXTJOIN|(MIN|MAX)?IFS|IFNA|SWITCH|DAYS|NUMBERVALUE|\\w+\\.(S|P|MATH|EQ)");
+            "AGGREGATE|CONCAT|TEXTJOIN|(MIN|MAX)?IFS|IFNA|SWITCH|DAYS|NUMBERVALUE|\\w+\\.(S|P|MATH|EQ|INC|EXC)|T\\.DIST|SHEET");
 
     private static final String RUSSIAN_CODES = "дмгчс";
     private static final String ENGLISH_CODES = "dmyhs";

@@ -70,7 +70,7 @@ public final class Calculation {
         formulas.forEach(Calculation::nameTable);
         LocaleUtil.setUserLocale(Locale.US); // for this thread; or TEXT would follow the machine's language
         try {
-            withPoi(workbook, formulas);
+            NumbersAsText.whileConverted(formulas, () -> withPoi(workbook, formulas));
         } finally {
             LocaleUtil.resetUserLocale();
         }

@@ -2,16 +2,22 @@ package io.landfall.report.calculation;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiPredicate;
 import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.poi.ss.formula.eval.BlankEval;
+import org.apache.poi.ss.formula.eval.BoolEval;
+import org.apache.poi.ss.formula.eval.ErrorEval;
 import org.apache.poi.ss.formula.eval.NumberEval;
 import org.apache.poi.ss.formula.eval.StringEval;
 import org.apache.poi.ss.formula.eval.StringValueEval;
 import org.apache.poi.ss.formula.eval.ValueEval;
+import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.util.SheetUtil;
 
@@ -27,9 +33,11 @@ final class KnownDifferences {
 
     private final BiPredicate<Term, Predicate<ValueEval>> all;
     private final boolean isRussian;
+    private final Cell place;
 
     /** Takes the test whether all values of a term meet a condition. */
-    KnownDifferences(BiPredicate<Term, Predicate<ValueEval>> all, boolean isRussian) {
+    KnownDifferences(BiPredicate<Term, Predicate<ValueEval>> all, boolean isRussian, Cell place) {
+        this.place = place;
         this.isRussian = isRussian;
         this.all = all;
     }
@@ -73,9 +81,8 @@ final class KnownDifferences {
             case "ASINH" -> numbers(first, x -> x > NOISE) && isFinite(call);
             case "ACOSH", "ATANH", "SQRTPI", "STANDARDIZE", "DELTA", "MIRR", "MDETERM" ->
                 arguments.stream().allMatch(this::hasOnlyNumbers) && isFinite(call);
-            case "DSUM", "DAVERAGE", "DCOUNT", "DMAX", "DMIN" -> hasPlainCriteria(last) && isFinite(call);
             case "BIN2DEC" -> texts(first, text -> text.matches("[01]{1,9}"));
-            case "NORM.DIST", "NORM.INV", "NORM.S.INV", "POISSON", "POISSON.DIST" -> isFinite(call);
+            case "T.DIST", "NORM.DIST", "NORM.INV", "NORM.S.INV", "POISSON", "POISSON.DIST" -> isFinite(call);
             case "TDIST", "T.DIST.2T", "T.DIST.RT" -> isFinite(call) && numbers(call, x -> x > MIN_TAIL);
             case "HEX2DEC", "OCT2DEC" -> texts(first, text -> text.matches("\\p{XDigit}{1,9}"));
             case "PEARSON",
@@ -97,8 +104,122 @@ final class KnownDifferences {
             case "SUMPRODUCT" ->
                 first.area().filter(area -> area.shape().equals(List.of(1, 1))).isEmpty()
                         || arguments.stream().allMatch(one -> all.test(one, value -> !(value instanceof StringEval)));
-            default -> true;
+            default -> noneInRare(call, first, last);
         };
+    }
+
+    private boolean noneInRare(Term call, Term first, Term last) {
+        return switch (call.operation()) {
+            case "DSUM", "DAVERAGE", "DCOUNT", "DCOUNTA", "DMAX", "DMIN", "DGET", "DPRODUCT" ->
+                new Databases(all, call).agree();
+            case "DSTDEV", "DSTDEVP", "DVAR", "DVARP" -> new Databases(all, call).agree() && isFinite(call);
+            case "PERCENTRANK", "PERCENTRANK.INC", "PERCENTRANK.EXC" ->
+                first.values().isPresent()
+                        && number(call, 1, 0, x -> number(call, 2, 3, digits -> hasRank(call, x, (int) digits)));
+            case "DOLLAR" ->
+                !isRussian && number(call, 0, 0, x -> number(call, 1, 2, digits -> hasDollars(call, x, (int) digits)));
+            // POI drops the sign of an integer, and takes one digit too many for tenths and hundredths.
+            case "DOLLARDE", "DOLLARFR" ->
+                isFinite(call)
+                        && number(
+                                call,
+                                0,
+                                0,
+                                x -> x == Math.rint(x)
+                                        ? x >= 0
+                                        : number(
+                                                call,
+                                                1,
+                                                0,
+                                                parts -> !Integer.toString((int) parts)
+                                                        .matches("10*")));
+            case "NORMSDIST" -> hasNoEmpty(call) && numbers(first, x -> x >= 0);
+            case "NORMDIST", "NORMINV", "NORMSINV" -> hasNoEmpty(call);
+            case "BESSELJ" -> isCount(last) && isFinite(call);
+            case "CODE" -> texts(first, text -> text.matches("(?s)\\p{ASCII}.*"));
+            case "COMPLEX" ->
+                number(call, 0, 0, KnownDifferences::isShort)
+                        && number(call, 1, 0, y -> y != -1 && isShort(y))
+                        && texts(call, text -> !text.isEmpty() && !(isRussian && text.contains(".")));
+            case "IMREAL", "IMAGINARY" ->
+                texts(first, text -> text.matches("-?\\d+(\\.\\d+)?([-+](\\d+(\\.\\d+)?)?[ij])?"));
+            case "INDEX" -> // POI places a row or column of a matrix anywhere on the sheet
+                !Matrices.isCall(first) || all.test(Term.of("COUNT(" + call.text() + ")=1"), BoolEval.TRUE::equals);
+            case "ISREF" -> !Matrices.isCall(first) && !first.text().startsWith("{");
+            case "SHEET" ->
+                first.area().isPresent() || FormulaText.literal(first.text()).isPresent();
+            case "SINGLE" ->
+                first.area().filter(this::crossesOnce).isPresent()
+                        && all.test(call, value -> !(value instanceof ErrorEval));
+            case "WORKDAY.INTL" ->
+                isCount(first)
+                        && number(call, 1, 0, days -> days == Math.rint(days))
+                        && number(call, 2, 1, weekend -> weekend >= 1)
+                        && (call.arguments().size() < 4
+                                || (numbers(last, day -> day == Math.rint(day))
+                                        && all.test(last, day -> !(day instanceof StringEval))))
+                        && isFinite(call);
+            default -> !Matrices.isCall(call) || new Matrices(all).agree(call);
+        };
+    }
+
+    private boolean hasNoEmpty(Term call) {
+        return call.arguments().stream().allMatch(one -> all.test(one, value -> !(value instanceof BlankEval)));
+    }
+
+    private boolean crossesOnce(Term.Area area) {
+        return area.cells().containsRow(place.getRowIndex())
+                ? area.shape().get(1) == 1
+                : area.shape().get(0) == 1;
+    }
+
+    /** Whether Java writes the number as a spreadsheet does. */
+    private static boolean isShort(double number) {
+        return Double.toString(number).matches("-?[\\d.]{1,15}");
+    }
+
+    /** POI miscounts equal values, and those that are not positive. Excel cuts off the further digits. */
+    private boolean hasRank(Term call, double x, int digits) {
+        double[] sorted =
+                Arrays.stream(call.arguments().get(0).numbers()).sorted().toArray();
+        if (sorted.length < 2 || digits < 1 || digits > SPREADSHEET_DIGITS.getPrecision()) {
+            return false;
+        }
+        if (x < sorted[0] || x > sorted[sorted.length - 1]) {
+            return all.test(call, ErrorEval.NA::equals);
+        }
+        int less = (int) Arrays.stream(sorted).filter(other -> other < x).count();
+        double position = sorted[less] == x ? less : less - (sorted[less] - x) / (sorted[less] - sorted[less - 1]);
+        double rank = call.operation().endsWith("EXC")
+                ? (position + 1) / (sorted.length + 1)
+                : position / (sorted.length - 1);
+        double cut = BigDecimal.valueOf(rank)
+                .round(SPREADSHEET_DIGITS)
+                .setScale(digits, RoundingMode.DOWN)
+                .doubleValue();
+        return all.test(call, value -> value instanceof NumberEval found && found.getNumberValue() == cut);
+    }
+
+    /** POI rounds halves to the even digit, and tens down. */
+    private boolean hasDollars(Term call, double amount, int digits) {
+        if (digits < -SPREADSHEET_DIGITS.getPrecision() || digits > SPREADSHEET_DIGITS.getPrecision()) {
+            return false;
+        }
+        BigDecimal rounded =
+                BigDecimal.valueOf(amount).round(SPREADSHEET_DIGITS).setScale(digits, RoundingMode.HALF_UP);
+        String text = String.format(Locale.US, "$%,." + Math.max(0, digits) + "f", rounded.abs());
+        return texts(call, (rounded.signum() < 0 ? "(" + text + ")" : text)::equals);
+    }
+
+    /** Whether an argument is a number that meets a condition. An empty cell is 0; {@code usual} stands for a missing argument. */
+    private boolean number(Term call, int index, double usual, DoublePredicate condition) {
+        return index >= call.arguments().size()
+                ? condition.test(usual)
+                : all.test(
+                        call.arguments().get(index),
+                        value -> value instanceof NumberEval number
+                                ? condition.test(number.getNumberValue())
+                                : value instanceof BlankEval && condition.test(0));
     }
 
     /** Whether the text is a plain number with the given separators, or else the language's, and POI has found that number. */
@@ -149,17 +270,6 @@ final class KnownDifferences {
         return step != 0
                 && shown.doubleValue() != number
                 && shown.remainder(BigDecimal.valueOf(step)).signum() == 0;
-    }
-
-    /** Whether headers stand above one row of comparisons with integers, or of words without digits and wildcards. */
-    private static boolean hasPlainCriteria(Term criteria) {
-        return criteria.area()
-                .filter(area -> area.shape().get(0) == 2)
-                .filter(area -> area.values()
-                        .skip(area.shape().get(1))
-                        .allMatch(value -> value instanceof StringEval text
-                                && text.getStringValue().matches("[<>]=?\\d{1,9}|\\p{L}[\\p{L} ]*")))
-                .isPresent();
     }
 
     private boolean isCount(Term term) {

@@ -61,6 +61,12 @@ record Term(String text, String operation, List<Term> arguments, Optional<Area> 
                             isRow ? cells.getLastColumn() : cells.getFirstColumn()));
         }
 
+        /** One of its columns, from 0. */
+        Area column(int index) {
+            int column = cells.getFirstColumn() + index;
+            return new Area(sheet, new CellRangeAddress(cells.getFirstRow(), cells.getLastRow(), column, column));
+        }
+
         /** The stored values; one empty row stands for all below the sheet's last. */
         Stream<ValueEval> values() {
             int last = Math.min(cells.getLastRow(), Math.max(cells.getFirstRow(), sheet.getLastRowNum() + 1));
@@ -84,6 +90,11 @@ record Term(String text, String operation, List<Term> arguments, Optional<Area> 
         }
     }
 
+    /** A formula with one value, whose parts are of no interest. */
+    static Term of(String text) {
+        return new Term(text, "", List.of(), Optional.empty());
+    }
+
     /** Parses a formula as if it stood in a cell, and replaces names by what they stand for. */
     static Term parse(String formula, XSSFCell cell, XSSFEvaluationWorkbook book) {
         int sheet = book.getSheetIndex(cell.getSheet().getSheetName());
@@ -101,7 +112,7 @@ record Term(String text, String operation, List<Term> arguments, Optional<Area> 
                 XSSFName defined = cell.getSheet().getWorkbook().getAllNames().get(name.getIndex());
                 stack.push(
                         defined.isFunctionName()
-                                ? new Term(defined.getNameName(), "", List.of(), Optional.empty())
+                                ? of(defined.getNameName())
                                 : parse(defined.getRefersToFormula(), cell, book));
             } else if (!(token instanceof ControlPtg || token instanceof MemFuncPtg || token instanceof MemAreaPtg)) {
                 stack.push(new Term(token.toFormulaString(), "", List.of(), area(token, cell.getSheet())));
@@ -140,12 +151,48 @@ record Term(String text, String operation, List<Term> arguments, Optional<Area> 
         return Optional.empty();
     }
 
+    /** Its cell in a row, if it is one column that crosses the row; otherwise itself. */
+    Term inRow(int row) {
+        return area.filter(whole ->
+                        isArray() && whole.shape().get(1) == 1 && whole.cells().containsRow(row))
+                .map(whole -> {
+                    int column = whole.cells().getFirstColumn();
+                    CellRangeAddress one = new CellRangeAddress(row, row, column, column);
+                    return new Term(
+                            one.formatAsString(whole.sheet().getSheetName(), false),
+                            "",
+                            List.of(),
+                            Optional.of(new Area(whole.sheet(), one)));
+                })
+                .orElse(this);
+    }
+
+    /** The values of a reference or of a list of numbers in braces, row by row. */
+    Optional<Stream<ValueEval>> values() {
+        if (text.startsWith("{") && text.matches("\\{[-\\d.,;]+}")) {
+            return Optional.of(Stream.of(text.substring(1, text.length() - 1).split("[,;]", -1))
+                    .map(number -> new NumberEval(Double.parseDouble(number))));
+        }
+        return area.map(Area::values);
+    }
+
+    /** The numbers among its {@link #values}. */
+    double[] numbers() {
+        return values().orElseGet(Stream::empty)
+                .filter(NumberEval.class::isInstance)
+                .mapToDouble(value -> ((NumberEval) value).getNumberValue())
+                .toArray();
+    }
+
     boolean isOperator() {
         return !operation.isEmpty() && "-+*/^%&<=>".indexOf(operation.charAt(0)) >= 0;
     }
 
     /** Whether it is written as several values, also if its range has one row in this report. */
     boolean isArray() {
+        if (Matrices.isCall(this)) {
+            return !Matrices.shape(this).equals(Matrices.ONE_VALUE);
+        }
         return operation.isEmpty()
                 ? text.startsWith("{") || (area.isPresent() && text.contains(":"))
                 : (isOperator() || operation.equals("IF")) && arguments.stream().anyMatch(Term::isArray);
