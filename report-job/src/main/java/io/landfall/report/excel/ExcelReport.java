@@ -24,6 +24,7 @@ import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.util.CellAddress;
 import org.apache.poi.ss.util.CellRangeAddress;
+import org.apache.poi.ss.util.CellReference;
 import org.apache.poi.xssf.usermodel.XSSFCell;
 import org.apache.poi.xssf.usermodel.XSSFName;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
@@ -84,26 +85,27 @@ public final class ExcelReport {
         Scope scope = new Scope(results::result);
         FormCharts charts = new FormCharts(results, formats, language);
         template.forEach(sheet -> layouts.put(sheet.getSheetName(), new RowLayout((XSSFSheet) sheet, scope)));
+        Names names = new Names(template);
+        Extracts extracts = new Extracts(workbook);
         layouts.forEach((name, layout) -> {
-            References references = new References(layouts, layout, writer);
+            References references = new References(layouts, layout, writer, names, extracts);
             XSSFSheet sheet = workbook.getSheet(name);
             new SheetSettings(sheet, layout, references).move(text -> writer.edge(text, scope));
             new SheetFiller(template.getSheet(name), sheet, references, writer, charts).fill(layout.copies());
         });
-        References references = new References(layouts, layout(workbook.getSheetAt(0)), writer);
+        extracts.fill();
+        References references = new References(layouts, layout(workbook.getSheetName(0)), writer, names, extracts);
         for (XSSFName name : workbook.getAllNames()) {
             String before = Objects.toString(name.getRefersToFormula(), "");
             String moved = references.outside(before);
-            if (!moved.equals(before)
-                    && !before.contains("[")
-                    && !before.contains("#REF")) { // of other or deleted sheets
+            if (!moved.equals(before) && Names.isInside(name)) {
                 name.setRefersToFormula(moved);
             }
         }
     }
 
-    private RowLayout layout(Sheet sheet) {
-        return Objects.requireNonNull(layouts.get(sheet.getSheetName()));
+    private RowLayout layout(String sheet) {
+        return Objects.requireNonNull(layouts.get(sheet));
     }
 
     private static void append(XSSFWorkbook workbook, CellWriter writer, List<String> remarks) {
@@ -144,11 +146,13 @@ public final class ExcelReport {
 
     /** The cell of the template, such as {@code Sales!D5}. */
     private String origin(XSSFCell cell) {
-        int row = layout(cell.getSheet())
+        CellReference place =
+                layouts.containsKey(cell.getSheet().getSheetName()) ? new CellReference(cell) : Extracts.source(cell);
+        int row = layout(place.getSheetName())
                 .copies()
-                .get(cell.getRowIndex())
+                .get(place.getRow())
                 .origin()
                 .index();
-        return cell.getSheet().getSheetName() + "!" + new CellAddress(row, cell.getColumnIndex());
+        return place.getSheetName() + "!" + new CellAddress(row, cell.getColumnIndex());
     }
 }

@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,15 +16,36 @@ import java.util.stream.Stream;
 
 /**
  * Follows the calls of a formula while it is rewritten, for ranges that subtotals interrupt. {@code SUMIF} and the like take no list of
- * ranges, so they become a sum of calls, one for each run of rows.
+ * ranges, so they become a sum of calls, one for each run of rows. Where that is not possible, they get their ranges from {@link Extracts}.
  */
 final class RangeCalls {
+    /** Of a call that is written out for each run; several must fit into a formula. */
+    static final int MAX_LENGTH = 1000;
+
     private static final Pattern ADDITIVE = Pattern.compile("(SUM|COUNT)IFS?|SUMPRODUCT");
 
+    /** Texts and empty cells in their ranges change nothing. */
+    private static final Pattern OF_NUMBERS = Pattern.compile(
+            "SUM|SUMSQ|SUMPRODUCT|COUNT|AVERAGE|AVEDEV|DEVSQ|MIN|MAX|MEDIAN|MODE.*|PRODUCT|(STDEV|VAR)[.PS]*|.*MEAN|LARGE|SMALL"
+                    + "|RANK.*|PERCENTILE.*|QUARTILE.*|SKEW.*|KURT|NPV|AGGREGATE");
+
+    /** Their results may have a row for each row of a range. */
+    private static final Pattern MATRIX = Pattern.compile("MMULT|TREND|GROWTH|FREQUENCY");
+
     /** Further rows change their results. */
-    private static final Pattern COUNTING = Pattern.compile(
-            "(_XLFN\\.)?(SUM.*|COUNT.*|AVE.*|(MIN|MAX)(A|IFS)?|MEDIAN|MODE.*|PRODUCT|STDEV.*|VAR.*|.*MEAN|LARGE|SMALL|RANK.*"
-                    + "|PERCENT.*|QUARTILE.*|CORREL|SLOPE|INTERCEPT)");
+    private static final Pattern COUNTING = Pattern.compile(OF_NUMBERS.pattern() + "|" + MATRIX.pattern()
+            + "|D?(SUM|COUNT|AVERAGE|STDEV|VAR).*|D(GET|MIN|MAX|PRODUCT)|(MIN|MAX)(A|IFS)|PERCENTRANK.*|CORREL|PEARSON|RSQ"
+            + "|COVAR.*|SLOPE|INTERCEPT|STEYX|FORECAST.*|LINEST|LOGEST|[MX]?IRR|XNPV|TEXTJOIN|CONCAT");
+
+    /** They calculate their arguments as an array formula does. */
+    private static final Pattern OVER_ARRAYS = Pattern.compile(
+            MATRIX.pattern()
+                    + "|SUMPRODUCT|SUMX.*|AGGREGATE|LOOKUP|INDEX|MODE.*|CORREL|PEARSON|RSQ|COVAR.*|SLOPE|INTERCEPT|STEYX|FORECAST.*|L..EST");
+
+    private static final Pattern FUNCTION = Pattern.compile("([A-Z][A-Z\\d.]*+)\\(");
+    private static final Pattern CONDITIONAL = Pattern.compile(".+IFS?");
+    private static final Pattern VALUE_FIRST = Pattern.compile(".*LOOKUP|.*MATCH|RANK.*|FORECAST.*");
+    private static final Pattern RANGE_FIRST = Pattern.compile("LARGE|SMALL|PERCENT.*|QUARTILE.*");
 
     /** These need a range in one piece. All other functions pass its values on to the call around them. */
     private static final Pattern SEARCHING = Pattern.compile(".*LOOKUP|.*MATCH|INDEX|OFFSET|INDIRECT|ROWS|COLUMNS");
@@ -32,7 +54,8 @@ final class RangeCalls {
     private static final Pattern CRITERION =
             Pattern.compile("\\s*,\\s*\"(?<sign><>|=)?(?<words>[\\p{L} *?-]*)\"\\s*(,|$)");
 
-    private final StringBuilder text = new StringBuilder();
+    private final boolean isArrayFormula;
+    private final List<String> tokens = new ArrayList<>();
     private final Deque<Call> open = new ArrayDeque<>();
     private final List<String> wrong = new ArrayList<>();
 
@@ -42,43 +65,108 @@ final class RangeCalls {
         Stream<Optional<String>> read();
     }
 
-    /** A range at its place in the text, with the text of each run. */
-    private record Range(
-            int start, int end, int argument, List<Run> runs, List<String> texts, boolean hasOthers, Labels labels) {}
+    /**
+     * A range of the filled sheet.
+     * @param texts of each run
+     * @param hasOthers whether the rows between the runs have values
+     * @param extract gives its address in an extract, if one can stand for it
+     */
+    record Range(
+            List<Run> runs, List<String> texts, boolean hasOthers, Labels labels, Optional<Supplier<String>> extract) {
+        int height() {
+            return runs.stream().mapToInt(run -> run.last() - run.first() + 1).sum();
+        }
+    }
+
+    /** A range at its place among the tokens, and in its call. */
+    private record Use(Range range, int token, int argument, boolean isWholeArgument) {}
 
     private static final class Call {
         private final String name;
         private final int start;
-        private final List<Range> ranges = new ArrayList<>();
+        private final boolean counts;
+        private final boolean takesRanges;
+        private final boolean isConditional;
+        private final List<Use> uses = new ArrayList<>();
         private int argument;
+        private int firstComma;
         private boolean hasUnknownRanges;
+        private boolean hasOtherArrays;
 
         Call(String name, int start) {
             this.name = name;
             this.start = start;
+            this.counts = COUNTING.matcher(name).matches();
+            this.takesRanges = counts || SEARCHING.matcher(name).matches();
+            this.isConditional = CONDITIONAL.matcher(name).matches();
         }
 
-        boolean takesRanges() {
-            return COUNTING.matcher(name).matches() || SEARCHING.matcher(name).matches();
+        boolean is(Pattern functions) {
+            return functions.matcher(name).matches();
         }
 
-        /** All its ranges must have the same rows, and none may be a list of criteria. */
+        /** A range in the place of one value, such as a criterion, gives a result for each of its rows. */
+        boolean takesRangeAt(int at) {
+            if (isConditional) {
+                boolean startsWithPair = name.endsWith("IF") || name.equals("COUNTIFS");
+                return startsWithPair ? at % 2 == 0 : (at == 0 || at % 2 == 1);
+            }
+            return takesRanges && !is(at == 0 ? VALUE_FIRST : RANGE_FIRST);
+        }
+
+        Stream<Range> ranges() {
+            return uses.stream().map(Use::range);
+        }
+
+        /** Whether its ranges still match row by row when those that are known lose rows. */
+        boolean staysAligned() {
+            return !hasUnknownRanges
+                    && (!isConditional
+                            || (ranges().map(Range::height).distinct().count() == 1
+                                    && uses.stream()
+                                                    .map(Use::argument)
+                                                    .distinct()
+                                                    .count()
+                                            == IntStream.rangeClosed(0, argument)
+                                                    .filter(this::takesRangeAt)
+                                                    .count()));
+        }
+
         boolean canSplit() {
-            List<Integer> wanted = IntStream.rangeClosed(0, argument)
-                    .filter(at -> name.equals("SUMIFS") ? at == 0 || at % 2 == 1 : at % 2 == 0)
-                    .boxed()
-                    .toList();
-            return ADDITIVE.matcher(name).matches()
-                    && ranges.stream().map(Range::runs).distinct().count() == 1
-                    && (name.equals("SUMPRODUCT")
-                            ? !hasUnknownRanges
-                            : ranges.stream().map(Range::argument).toList().equals(wanted));
+            return is(ADDITIVE)
+                    && staysAligned()
+                    && !hasOtherArrays
+                    && ranges().map(Range::runs).distinct().count() == 1;
+        }
+
+        boolean ignoresOthers() {
+            return is(OF_NUMBERS)
+                    && !hasOtherArrays
+                    && ranges().map(Range::runs).distinct().count() == 1
+                    && uses.stream()
+                            .allMatch(
+                                    use -> use.isWholeArgument() && !use.range().hasOthers());
         }
     }
 
-    /** The formula so far. Report each token before it is appended. */
-    StringBuilder text() {
-        return text;
+    RangeCalls(boolean isArrayFormula) {
+        this.isArrayFormula = isArrayFormula;
+    }
+
+    /** Report each token before it is appended. */
+    void append(String token) {
+        if (token.strip().equals(":")) { // between calls or names
+            unknownRange();
+        }
+        tokens.add(token);
+    }
+
+    String text() {
+        return textFrom(0);
+    }
+
+    private String textFrom(int token) {
+        return String.join("", tokens.subList(token, tokens.size()));
     }
 
     /** The innermost function; empty within mere parentheses. */
@@ -92,64 +180,129 @@ final class RangeCalls {
     }
 
     void begin(String function) {
-        Call call = new Call(function, text.length());
-        if (call.takesRanges()) {
+        Call call = new Call(function.replace("_XLFN.", ""), tokens.size());
+        if (Set.of("OFFSET", "INDIRECT").contains(call.name)) {
             unknownRange();
+        } else if (call.takesRanges) {
+            otherArray();
         }
         open.push(call);
     }
 
     void nextArgument() {
-        if (!open.isEmpty()) {
-            open.getFirst().argument++;
+        if (!open.isEmpty() && open.getFirst().argument++ == 0) {
+            open.getFirst().firstComma = tokens.size();
         }
     }
 
-    /** A name, or anything else that may stand for many cells. */
+    /** Anything that may stand for many cells, with the rows between. */
     void unknownRange() {
         owner().ifPresent(call -> call.hasUnknownRanges = true);
     }
 
-    void range(String whole, List<Run> runs, List<String> texts, boolean hasOthers, Labels labels) {
-        owner().ifPresent(call -> call.ranges.add(new Range(
-                text.length(), text.length() + whole.length(), call.argument, runs, texts, hasOthers, labels)));
+    /** Anything that may have many values, but none for the rows between. */
+    void otherArray() {
+        owner().ifPresent(call -> call.hasOtherArrays = true);
+    }
+
+    /** A name that can't be rewritten, though a range in its formula has values between its runs. */
+    void fixedName(String formula) {
+        Stream.concat(
+                        owner().map(call -> call.name).stream(),
+                        FUNCTION.matcher(formula).results().map(call -> call.group(1)))
+                .filter(COUNTING.asMatchPredicate())
+                .forEach(wrong::add);
+    }
+
+    void range(Range range, boolean isWholeArgument) {
+        owner().ifPresent(owner -> {
+            List<Call> inner =
+                    open.stream().takeWhile(call -> !call.equals(owner)).toList();
+            boolean isPassedOn = isWholeArgument
+                    && inner.stream()
+                            .allMatch(call -> call.name.isEmpty()
+                                    || (call.name.matches("IF|CHOOSE") && call.argument > 0)
+                                    || call.name.equals("TRANSPOSE"));
+            // Otherwise it stands for its cell in the formula's row.
+            if (isPassedOn || isArrayFormula || open.stream().anyMatch(call -> call.is(OVER_ARRAYS))) {
+                owner.uses.add(new Use(range, tokens.size(), owner.argument, isWholeArgument && inner.isEmpty()));
+                inner.forEach(call -> call.hasOtherArrays = true);
+            }
+        });
     }
 
     private Optional<Call> owner() {
-        return open.stream().filter(Call::takesRanges).findFirst();
+        return open.stream().filter(call -> call.takesRangeAt(call.argument)).findFirst();
     }
 
     void end() {
         Call call = open.poll();
-        if (call == null) {
-            return;
-        }
-        Predicate<Range> hasOthers = range -> takesOthers(call, range).orElse(range.hasOthers());
-        if (call.ranges.stream().noneMatch(hasOthers)
-                || call.ranges.stream()
-                        .anyMatch(range -> !takesOthers(call, range).orElse(true))) {
-            return;
-        }
-        if (call.canSplit()) {
-            String sum = IntStream.range(0, call.ranges.get(0).runs().size())
-                    .mapToObj(run -> ofRun(call, run))
-                    .collect(Collectors.joining("+", "(", ""));
-            text.replace(call.start, text.length(), sum);
-        } else if (COUNTING.matcher(call.name).matches() && call.ranges.stream().allMatch(hasOthers)) {
-            wrong.add(call.name.replace("_XLFN.", ""));
+        if (call != null && call.counts) {
+            skipOthers(call);
+        } else if (call != null && call.name.equals("INDEX")) {
+            owner().ifPresent(owner -> passColumn(call, owner));
         }
     }
 
+    /** Without the number of a row, {@code INDEX} gives all rows to the call around it. */
+    private void passColumn(Call index, Call owner) {
+        if (textFrom(index.firstComma).matches("(?s),\\s*0?\\s*(,.*)?")) {
+            owner.hasUnknownRanges |= index.hasUnknownRanges;
+            index.uses.stream()
+                    .filter(use -> use.argument() == 0)
+                    .forEach(use -> owner.uses.add(new Use(use.range(), use.token(), owner.argument, false)));
+        }
+    }
+
+    private void skipOthers(Call call) {
+        if (call.ranges().allMatch(range -> range.runs().size() == 1)
+                || call.ignoresOthers()
+                || call.uses.stream().anyMatch(use -> !takesOthers(call, use).orElse(true))) {
+            return;
+        }
+        int runs = call.uses.get(0).range().runs().size();
+        if (call.canSplit() && (runs * textFrom(call.start).length() <= MAX_LENGTH || !canExtract(call))) {
+            String sum = IntStream.range(0, runs)
+                    .mapToObj(run -> ofRun(call, run))
+                    .collect(Collectors.joining("+", "(", ""));
+            tokens.subList(call.start, tokens.size()).clear();
+            tokens.add(sum);
+        } else if (canExtract(call)) {
+            call.uses.stream()
+                    .filter(use -> use.range().runs().size() > 1)
+                    .forEach(use -> tokens.set(
+                            use.token(), use.range().extract().orElseThrow().get()));
+        } else if (call.uses.stream()
+                .allMatch(use -> takesOthers(call, use).orElse(use.range().hasOthers()))) {
+            wrong.add(call.name);
+        } else if (call.is(MATRIX)) {
+            unknownRange();
+        }
+    }
+
+    /** A position that a lookup finds in a matrix must be one of the visible sheet. */
+    private boolean canExtract(Call call) {
+        return call.staysAligned()
+                && call.ranges()
+                        .allMatch(range ->
+                                range.runs().size() == 1 || range.extract().isPresent())
+                && !(call.is(MATRIX)
+                        && owner().filter(outer -> !outer.counts && outer.is(VALUE_FIRST))
+                                .isPresent());
+    }
+
     /** Whether the criterion after a range holds for a row between its runs; empty if that is not known. */
-    private Optional<Boolean> takesOthers(Call call, Range range) {
-        Matcher criterion = CRITERION.matcher(text).region(range.end(), text.length());
-        if (!call.name.matches(".*IFS?") || !criterion.lookingAt()) {
+    private Optional<Boolean> takesOthers(Call call, Use use) {
+        Matcher criterion = CRITERION.matcher(textFrom(use.token() + 1));
+        if (!call.isConditional
+                || !criterion.lookingAt()
+                || call.ranges().anyMatch(range -> range.runs().size() == 1)) {
             return Optional.empty();
         }
         boolean isNegated = "<>".equals(criterion.group("sign"));
         String words = criterion.group("words").replace('?', '.').replaceAll("\\*+", ".*");
         Pattern equal = Pattern.compile(words.isEmpty() ? "" : "(?isu)(?=.)" + words);
-        List<Optional<String>> labels = range.labels().read().toList();
+        List<Optional<String>> labels = use.range().labels().read().toList();
         return labels.contains(Optional.<String>empty())
                 ? Optional.empty()
                 : Optional.of(labels.stream()
@@ -158,12 +311,7 @@ final class RangeCalls {
     }
 
     private String ofRun(Call call, int run) {
-        StringBuilder part = new StringBuilder();
-        int from = call.start;
-        for (Range range : call.ranges) {
-            part.append(text, from, range.start()).append(range.texts().get(run));
-            from = range.end();
-        }
-        return part.append(text, from, text.length()).append(')').toString();
+        call.uses.forEach(use -> tokens.set(use.token(), use.range().texts().get(run)));
+        return textFrom(call.start) + ")";
     }
 }

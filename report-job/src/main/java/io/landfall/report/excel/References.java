@@ -6,17 +6,21 @@ import io.landfall.report.excel.RowLayout.Repetition;
 import io.landfall.report.excel.RowLayout.Run;
 import io.landfall.report.form.ReportRefusedException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.poi.ss.SpreadsheetVersion;
 import org.apache.poi.ss.util.CellReference;
+import org.apache.poi.xssf.usermodel.XSSFCell;
 
 /** Rewrites the references in formulas of a template for the filled sheets. It works on the text: POI's formula shifter moves references, but does not extend a range over repeated rows. */
 final class References {
@@ -26,7 +30,7 @@ final class References {
             | (?<sheet>(?:'[^']*+')++! | [\\p{L}\\d_.]++!)?
               (?: (?<left>\\$?[A-Z]{1,3}\\$? | \\$?(?=\\d++:)) (?<top>\\d{1,7})
                   (?: :(?<right>\\$?[A-Z]{0,3}\\$?) (?<bottom>\\d{1,7}) )? (?![\\p{L}\\d_.])
-                | [\\p{L}\\d_.$]++ )
+                | (?<word>[\\p{L}\\d_.$\\\\]++) )
             """, Pattern.COMMENTS);
 
     /** Functions for which several ranges mean the same as one. */
@@ -39,79 +43,223 @@ final class References {
     private final Map<String, RowLayout> sheets;
     private final RowLayout own;
     private final CellWriter writer;
+    private final Names names;
+    private final Extracts extracts;
 
     /** Takes the layouts by the names of their sheets, and that of the sheet with the formulas. */
-    References(Map<String, RowLayout> sheets, RowLayout own, CellWriter writer) {
+    References(Map<String, RowLayout> sheets, RowLayout own, CellWriter writer, Names names, Extracts extracts) {
         this.sheets = sheets;
         this.own = own;
         this.writer = writer;
+        this.names = names;
+        this.extracts = extracts;
     }
 
-    /** The formula of a cell, which has a place in the template. */
-    String inCell(String formula, Copy row, int column, Supplier<String> place) {
-        RangeCalls calls = new RangeCalls();
-        String text = rewrite(formula, calls, (reference, function) -> {
-            RowLayout layout = layout(reference);
-            List<Repetition> within = layout.equals(own) ? row.within() : List.of();
-            boolean isAbove = reference
-                    .group()
-                    .equals(CellReference.convertNumToColString(column)
-                            + row.origin().index());
-            if (isAbove
+    /** The formula of a template's cell in a copy of its row. */
+    String inCell(XSSFCell origin, Copy row) {
+        CellFormula formula = new CellFormula(origin, row);
+        formula.append(origin.getCellFormula());
+        formula.calls.wrong().ifPresent(function -> {
+            throw new ReportRefusedException(Message.of("form.rows-between")
+                    .with("cell", ExcelTemplate.place(origin))
+                    .with("function", function));
+        });
+        return formula.calls.text();
+    }
+
+    /** One formula while it is rewritten. A name gives way to what it stands for where rows must be skipped. */
+    private final class CellFormula {
+        private final RangeCalls calls;
+        private final Copy row;
+        private final String above;
+        private final Set<String> openNames = new HashSet<>();
+
+        CellFormula(XSSFCell origin, Copy row) {
+            this.calls = new RangeCalls(origin.isPartOfArrayFormulaGroup());
+            this.row = row;
+            this.above = CellReference.convertNumToColString(origin.getColumnIndex())
+                    + row.origin().index();
+        }
+
+        void append(String formula) {
+            Matcher token = TOKEN.matcher(formula);
+            int done = 0;
+            while (token.find()) {
+                calls.append(formula.substring(done, token.start()));
+                done = token.end();
+                String text = token.group();
+                if (token.group("function") != null) {
+                    calls.begin(token.group("function").toUpperCase(Locale.ROOT));
+                } else if (text.equals(")")) {
+                    calls.end();
+                } else if (text.equals(",")) {
+                    calls.nextArgument();
+                } else if (text.startsWith("{")) {
+                    calls.otherArray();
+                } else if (token.group("top") != null) {
+                    text = reference(token, isArgument(formula, token));
+                } else if (definition(token).isPresent()) {
+                    text = name(formula, token, definition(token).orElseThrow());
+                } else if (!text.matches("(?s)[\"\\d].*|TRUE|FALSE")) {
+                    calls.unknownRange();
+                }
+                calls.append(text);
+            }
+            calls.append(formula.substring(done));
+        }
+
+        private String name(String formula, Matcher name, String definition) {
+            Matcher cells = TOKEN.matcher(definition);
+            if (cells.matches() && cells.group("top") != null && isAbsolute(cells)) {
+                boolean isAlone = formula.startsWith("(", name.start() - 1) && formula.startsWith(")", name.end());
+                if (cells.group("right") == null && !isAlone) {
+                    return name.group();
+                }
+                String text = reference(cells, isArgument(formula, name), List.of());
+                return text.equals(moved(cells, List.of())) ? name.group() : text;
+            }
+            if (cells.matches() && definition(cells).isPresent() && openNames.add(definition)) {
+                String text = name(formula, name, definition(cells).orElseThrow());
+                openNames.remove(definition);
+                return text;
+            }
+            return namedFormula(name, definition);
+        }
+
+        private String namedFormula(Matcher name, String definition) {
+            if (!refersTo(definition, range -> runs(range, List.of()).size() > 1, new HashSet<>())) {
+                if (definition.contains(":") || definition.contains("(") || definition.contains("{")) {
+                    calls.unknownRange();
+                }
+                return name.group();
+            }
+            // A relative reference of a name depends on the cell that uses it.
+            if (refersTo(definition, range -> !isAbsolute(range), new HashSet<>()) || !openNames.add(definition)) {
+                calls.unknownRange();
+                if (refersTo(
+                        definition,
+                        range -> range.group("right") != null && hasValuesBetween(range, runs(range, List.of())),
+                        new HashSet<>())) {
+                    calls.fixedName(definition);
+                }
+                return name.group();
+            }
+            append("(" + definition + ")");
+            openNames.remove(definition);
+            return "";
+        }
+
+        private String reference(Matcher reference, boolean isArgument) {
+            return reference(
+                    reference,
+                    isArgument,
+                    openNames.isEmpty() && layout(reference).equals(own) ? row.within() : List.of());
+        }
+
+        private String reference(Matcher reference, boolean isArgument, List<Repetition> within) {
+            if (reference.group().equals(above)
                     && !within.isEmpty()
                     && within.get(within.size() - 1).first() == row.origin().index()) {
                 return reference.group("left") + row.index(); // as if filled down: a number or a balance goes on
             }
-            if (!within.isEmpty() && isRunning(reference)) {
-                return running(reference, function, within, calls);
-            }
-            if (reference.group("right") == null && !AGGREGATES.contains(function)) {
+            boolean takesList = isArgument && AGGREGATES.contains(calls.function());
+            if (reference.group("right") == null && !takesList) {
                 return moved(reference, within);
             }
-            List<Run> runs = layout.runs(top(reference), bottom(reference), around(reference, within));
-            return AGGREGATES.contains(function) ? arguments(reference, function, runs) : whole(reference, runs, calls);
-        });
-        calls.wrong().ifPresent(function -> {
-            throw new ReportRefusedException(
-                    Message.of("form.rows-between").with("cell", place.get()).with("function", function));
-        });
-        return text;
+            boolean isRunning = !within.isEmpty() && isRunning(reference);
+            List<Run> runs = isRunning ? running(reference, within) : runs(reference, around(reference, within));
+            if (takesList && (!isRunning || hasValuesBetween(reference, runs))) {
+                return arguments(reference, calls.function(), runs);
+            }
+            calls.range(
+                    new RangeCalls.Range(
+                            runs,
+                            ranges(reference, runs),
+                            hasValuesBetween(reference, runs),
+                            labels(reference, runs),
+                            extract(reference, calls.function(), runs)),
+                    isArgument);
+            return range(reference, whole(runs));
+        }
     }
 
-    private String running(Matcher reference, String function, List<Repetition> within, RangeCalls calls) {
-        RowLayout layout = layout(reference);
-        int last = layout.last(bottom(reference), within);
-        List<Run> all = layout.runs(top(reference), bottom(reference), within.subList(0, within.size() - 1));
-        List<Run> runs = all.stream()
+    private static boolean isArgument(String formula, Matcher token) {
+        return formula.substring(0, token.start()).matches("(?s).*[(,]\\s*")
+                && formula.substring(token.end()).matches("(?s)\\s*[),].*");
+    }
+
+    private static boolean isAbsolute(Matcher reference) {
+        return (reference.group("left") + Objects.toString(reference.group("right"), ""))
+                .matches("(\\$([A-Z]+\\$)?){1,2}");
+    }
+
+    private Optional<String> definition(Matcher token) {
+        return Optional.ofNullable(token.group("word"))
+                .flatMap(word -> names.formula(layout(token).sheet(), word));
+    }
+
+    /** Whether a formula has such a reference, also through names. */
+    private boolean refersTo(String formula, Predicate<Matcher> wanted, Set<String> seen) {
+        Matcher token = TOKEN.matcher(formula);
+        while (token.find()) {
+            if (token.group("top") != null
+                    ? wanted.test(token)
+                    : definition(token)
+                            .filter(inner -> seen.add(inner) && refersTo(inner, wanted, seen))
+                            .isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<Run> runs(Matcher reference, List<Repetition> within) {
+        return layout(reference).runs(top(reference), bottom(reference), within);
+    }
+
+    private List<Run> running(Matcher reference, List<Repetition> within) {
+        int last = layout(reference).last(bottom(reference), within);
+        List<Run> all = runs(reference, within.subList(0, within.size() - 1));
+        return all.stream()
                 .takeWhile(run -> run.first() <= last || run.equals(all.get(0)))
                 .map(run -> new Run(run.first(), Math.min(last, run.last())))
                 .toList();
-        return AGGREGATES.contains(function) && hasValuesBetween(reference, runs)
-                ? arguments(reference, function, runs)
-                : whole(reference, runs, calls);
     }
 
-    /** One range from the first run to the last. */
-    private String whole(Matcher reference, List<Run> runs, RangeCalls calls) {
-        String whole = range(
-                reference,
-                new Run(runs.get(0).first(), runs.get(runs.size() - 1).last()));
+    private static Run whole(List<Run> runs) {
+        return new Run(runs.get(0).first(), runs.get(runs.size() - 1).last());
+    }
+
+    private RangeCalls.Labels labels(Matcher reference, List<Run> runs) {
         RowLayout layout = layout(reference);
         int left = column(reference, "left");
         boolean isOneColumn = left >= 0 && left == column(reference, "right");
-        calls.range(
-                whole,
-                runs,
-                ranges(reference, runs),
-                hasValuesBetween(reference, runs),
-                () -> layout.between(runs).map(row -> isOneColumn ? writer.label(row, left) : Optional.empty()));
-        return whole;
+        return () -> layout.between(runs).map(row -> isOneColumn ? writer.label(row, left) : Optional.empty());
+    }
+
+    /** Empty if the function reads more than values: the numbers of rows, or which of them are subtotals. */
+    private Optional<Supplier<String>> extract(Matcher token, String function, List<Run> runs) {
+        if (Set.of("ROW", "ISFORMULA").contains(function)
+                || (Set.of("SUBTOTAL", "AGGREGATE").contains(function) && top(token) < bottom(token))) {
+            return Optional.empty();
+        }
+        String text = token.group(); // the matcher moves on
+        return Optional.of(() -> rewrite(text, reference -> {
+            int left = Math.max(0, column(reference, "left"));
+            int right = lastColumn(reference);
+            Extracts.Extract extract = extracts.of(
+                    layout(reference), top(reference), bottom(reference), Math.min(left, right), Math.max(left, right));
+            return extract.name() + "!" + cells(reference, extract.rows(whole(runs)));
+        }));
     }
 
     private boolean hasValuesBetween(Matcher reference, List<Run> runs) {
-        int right = column(reference, "right");
-        return layout(reference)
-                .hasValuesBetween(runs, column(reference, "left"), right < 0 ? Integer.MAX_VALUE : right);
+        return layout(reference).hasValuesBetween(runs, column(reference, "left"), lastColumn(reference));
+    }
+
+    private static int lastColumn(Matcher reference) {
+        int last = column(reference, reference.group("right") == null ? "left" : "right");
+        return last < 0 ? SpreadsheetVersion.EXCEL2007.getLastColumnIndex() : last;
     }
 
     private static int column(Matcher reference, String side) {
@@ -120,42 +268,18 @@ final class References {
 
     /** A formula or range outside the cells, such as the print area. */
     String outside(String formula) {
-        return rewrite(formula, new RangeCalls(), (reference, function) -> moved(reference, List.of()));
+        return rewrite(formula, reference -> moved(reference, List.of()));
     }
 
     /** Ranges that cover all copies of their cells, and no others. */
     String allCopies(String ranges, String separator) {
-        return rewrite(ranges, new RangeCalls(), (reference, function) -> {
-            List<Run> runs = layout(reference).runs(top(reference), bottom(reference), List.of());
-            return String.join(separator, ranges(reference, runs));
-        });
+        return rewrite(ranges, reference -> String.join(separator, ranges(reference, runs(reference, List.of()))));
     }
 
-    /** The function is that of which the reference is a whole argument; empty if there is none. */
-    private static String rewrite(String formula, RangeCalls calls, BiFunction<Matcher, String, String> change) {
+    private static String rewrite(String formula, Function<Matcher, String> change) {
         Matcher token = TOKEN.matcher(formula);
-        int done = 0;
-        while (token.find()) {
-            calls.text().append(formula, done, token.start());
-            done = token.end();
-            String text = token.group();
-            if (token.group("function") != null) {
-                calls.begin(token.group("function").toUpperCase(Locale.ROOT));
-            } else if (text.equals(")")) {
-                calls.end();
-            } else if (text.equals(",")) {
-                calls.nextArgument();
-            } else if (token.group("top") != null) {
-                boolean isArgument = !calls.function().isEmpty()
-                        && formula.substring(0, token.start()).matches("(?s).*[(,]\\s*")
-                        && formula.substring(token.end()).matches("(?s)\\s*[),].*");
-                text = change.apply(token, isArgument ? calls.function() : "");
-            } else if (!text.matches("(?s)[\"\\d].*|TRUE|FALSE")) {
-                calls.unknownRange();
-            }
-            calls.text().append(text);
-        }
-        return calls.text().append(formula, done, formula.length()).toString();
+        return token.replaceAll(
+                found -> Matcher.quoteReplacement(token.group("top") == null ? found.group() : change.apply(token)));
     }
 
     /** Such as {@code D$5:D5}. */
@@ -190,10 +314,15 @@ final class References {
         return isFixed && isOwnCopy ? within.subList(0, within.size() - 1) : within;
     }
 
-    private static String arguments(Matcher reference, String function, List<Run> rows) {
+    private String arguments(Matcher reference, String function, List<Run> rows) {
         List<String> runs = ranges(reference, rows);
-        if (runs.size() <= MAX_ARGUMENTS || !Set.of("SUM", "MIN", "MAX").contains(function)) {
-            return String.join(",", runs);
+        String list = String.join(",", runs);
+        if (runs.size() <= MAX_ARGUMENTS) {
+            return list;
+        }
+        if (list.length() > RangeCalls.MAX_LENGTH
+                || !Set.of("SUM", "MIN", "MAX").contains(function)) {
+            return extract(reference, function, rows).map(Supplier::get).orElse(list);
         }
         List<String> parts = new ArrayList<>();
         for (int i = 0; i < runs.size(); i += MAX_ARGUMENTS) {
@@ -208,8 +337,12 @@ final class References {
     }
 
     private static String range(Matcher reference, Run rows) {
+        return Objects.toString(reference.group("sheet"), "") + cells(reference, rows);
+    }
+
+    private static String cells(Matcher reference, Run rows) {
         String left = reference.group("left");
-        String start = Objects.toString(reference.group("sheet"), "") + left + (rows.first() + 1);
+        String start = left + (rows.first() + 1);
         return reference.group("right") == null && rows.first() == rows.last()
                 ? start
                 : start + ":" + Objects.toString(reference.group("right"), left) + (rows.last() + 1);

@@ -47,6 +47,10 @@ final class RowLayout {
         place(rows, scope, List.of());
     }
 
+    String sheet() {
+        return sheet;
+    }
+
     List<Copy> copies() {
         return copies;
     }

@@ -114,8 +114,7 @@ final class SheetFiller {
     }
 
     private void formula(XSSFCell origin, XSSFCell cell, Copy copy) {
-        String text = references.inCell(
-                origin.getCellFormula(), copy, cell.getColumnIndex(), () -> ExcelTemplate.place(origin));
+        String text = references.inCell(origin, copy);
         if (text.length() > MAX_FORMULA_LENGTH) {
             throw new ReportRefusedException(Message.of("form.long-formula").with("cell", ExcelTemplate.place(origin)));
         }

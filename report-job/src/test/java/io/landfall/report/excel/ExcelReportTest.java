@@ -2,13 +2,16 @@ package io.landfall.report.excel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.form.LocalText;
+import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.query.ResultTable;
 import io.landfall.report.query.Results;
 import io.landfall.report.template.Formats;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -23,6 +26,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.poi.ss.SpreadsheetVersion;
 import org.apache.poi.ss.usermodel.CellPropertyType;
 import org.apache.poi.ss.usermodel.CellType;
@@ -39,6 +44,7 @@ import org.apache.poi.xddf.usermodel.chart.XDDFDataSourcesFactory;
 import org.apache.poi.xssf.usermodel.XSSFCell;
 import org.apache.poi.xssf.usermodel.XSSFChart;
 import org.apache.poi.xssf.usermodel.XSSFClientAnchor;
+import org.apache.poi.xssf.usermodel.XSSFName;
 import org.apache.poi.xssf.usermodel.XSSFRow;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
@@ -46,6 +52,9 @@ import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExcelReportTest {
     private static final String FORMULA = "=1+1 _x0041_ {{items.name}} R&D";
@@ -143,22 +152,116 @@ class ExcelReportTest {
         assertThat(lines(filled().getSheetAt(0))).endsWith("2");
     }
 
-    @Test
-    void refusesAMeanWhoseCriterionSubtotalsMeet() {
-        write(
-                sheet,
-                "{{#shops}}{{items.shop}}|{{items.amount}}",
-                "Subtotal|=SUM(B1:B1)|{{/shops}}",
-                "=AVERAGEIF(A1:A1,\"<>South\",B1:B1)");
+    /** The items are North 10, North 30 and South 60. Each subtotal has the name of its shop. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            AVERAGEIF(A2:A2,A1,B2:B2) | 20
+            AVERAGEIF(A2:A2,"<>South",B2:B2) | 20
+            AVERAGEIF(B2:B2,">"&Limit) | 45
+            AVERAGEIFS(B2:B2,A2:A2,A1,B2:B2,">"&Limit) | 30
+            _xlfn.MAXIFS(B2:B2,A2:A2,A1) | 30
+            _xlfn.MINIFS(B2:B2,B2:B2,">30") | 60
+            COUNTIF(C2:C2,"<>"&A1)+10*COUNTBLANK(C2:C2) | 33
+            LARGE(B2:B2,2)+RANK(10,B2:B2) | 33
+            INDEX(A2:A2,MATCH(LARGE(B2:B2,1),B2:B2,0)) | South
+            PERCENTRANK(B2:B2,30) | 0.5
+            ROUND(TREND(B2:B2,,4),2) | 83.33
+            MMULT(TRANSPOSE(B2:B2),B2:B2) | 4600
+            _xlfn.TEXTJOIN("-",TRUE,B2:B2) | 10-30-60
+            SUM(Amounts) | 100
+            SUM(amounts,Limit)+COUNT(Amounts) | 113
+            SUBTOTAL(9,Amounts) | 100
+            SUM(Amount) | 100
+            SUBTOTAL(9,Alias) | 100
+            SUM(INDEX(A2:B2,0,2)) | 100
+            2*Total | 202
+            SUMIF(Shops,A1,Amounts) | 40
+            SUMPRODUCT(Amounts,B2:B2) | 4600
+            AVERAGEIF(Shops,A1,Amounts) | 20
+            INDEX(Amounts,MATCH("South",Shops,0)) | 60
+            """)
+    void statisticsAndNamesSkipSubtotals(String formula, String value) throws IOException {
+        writeGroups("", "=" + formula);
 
-        assertThatThrownBy(this::filled).hasMessageContainingAll("AVERAGEIF", "A3", "subtotals");
+        assertThat(lines(filled().getSheetAt(0))).endsWith(value);
     }
 
     @Test
-    void refusesAFunctionThatCannotSkipSubtotals() {
-        write(sheet, "{{#shops}}{{items.amount}}", "=SUM(A1:A1)|{{/shops}}", "=LARGE(A1:A1,2)");
+    void libreOfficeSkipsSubtotalsTooAndPrintsNoExtract() throws IOException {
+        assumeTrue(LibreOffice.installed().isPresent(), "LibreOffice is not installed");
+        writeGroups(
+                "=MAX(0,Amounts*2)",
+                "=AVERAGEIF(Shops,A1,C2:C2)|=SUMPRODUCT(B2:B2/COUNTIF(A2:A2,A2:A2))|=QUARTILE(Amounts,2)"
+                        + "|=SUMPRODUCT(ISNUMBER(MATCH(Shops,A1:B1,0))*Amounts)|=SUMPRODUCT((Amounts>Limit)*ROW(Amounts))");
+        try (LibreOffice office = LibreOffice.installed().orElseThrow()) {
+            byte[] filled = new ExcelReport(
+                            saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
+                    .fill("", List::of);
+            ByteArrayOutputStream pdf = new ByteArrayOutputStream();
+            office.print(Files.write(folder.resolve("filled.xlsx"), filled), "ru", pdf);
 
-        assertThatThrownBy(this::filled).hasMessageContainingAll("LARGE", "A3", "subtotals");
+            assertThat(lines(new XSSFWorkbook(new ByteArrayInputStream(filled)).getSheetAt(0)))
+                    .contains("North|30|60")
+                    .endsWith("40|80|30|40|8");
+            try (PDDocument printed = Loader.loadPDF(pdf.toByteArray())) {
+                assertThat(printed.getNumberOfPages()).isEqualTo(1);
+            }
+        }
+    }
+
+    @Test
+    void aNameBesideAnOperatorMeansItsCellInTheSameRow() throws IOException {
+        writeGroups("=Amounts/SUM(Amounts)|=IF(Shops=\"North\",MAX(25,Amounts*2),-Amounts)|=Shops&Amounts", "");
+
+        assertThat(lines(filled().getSheetAt(0)))
+                .contains("North|10|0.1|25|North10", "North|30|0.3|60|North30", "South|60|0.6|-60|South60");
+    }
+
+    @Test
+    void aNameOfASheetTakesPrecedence() throws IOException {
+        writeGroups("", "=COUNT(Amounts)");
+        XSSFSheet other = template.createSheet("Rows_1");
+        XSSFName own = template.createName();
+        own.setSheetIndex(1);
+        own.setNameName("Amounts");
+        own.setRefersToFormula("'Q1''s data'!$B$3:$B$3");
+        write(other, "=COUNT(Amounts)|=SMALL(Amounts,1)");
+        XSSFWorkbook filled = filled();
+
+        assertThat(lines(filled.getSheetAt(0))).endsWith("3");
+        assertThat(lines(filled.getSheetAt(1))).containsExactly("2|40");
+    }
+
+    @Test
+    void skipsTheSubtotalsOfManyGroups() throws IOException {
+        name("Amounts", "@$B$1:$B$1");
+        write(
+                sheet,
+                "{{#many}}tea|{{many.n}}",
+                "tea|=B1*2|=AVERAGE(B$2:B2)|{{/many}}",
+                "tea|=SUMIF(A1:A1,A3,B1:B1)|=AVERAGEIF(A1:A1,A3,B1:B1)|=SUM(Amounts)|=AVERAGE(Amounts)");
+
+        assertThat(lines(filled().getSheetAt(0))).contains("tea|200|101|").endsWith("tea|45150|150.5|45150|150.5");
+    }
+
+    @Test
+    void aStatisticInASectionTakesOnlyItsRows() throws IOException {
+        write(
+                sheet,
+                "{{#shops}}",
+                "{{#items}}{{items.amount}}",
+                "=A2/10|{{/items}}",
+                "=SMALL(A2:A2,1)|least{{/shops}}");
+
+        assertThat(lines(filled().getSheetAt(0))).contains("10|least", "60|least");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"AVERAGEIF(A2:A2,A1,OFFSET(A2:A2,0,1))", "SUM(Relative)"})
+    void refusesAFunctionThatCannotSkipSubtotals(String formula) {
+        writeGroups("", "=" + formula);
+
+        assertThatThrownBy(this::filled).hasMessageContainingAll("A4", "subtotals");
     }
 
     @Test
@@ -310,6 +413,28 @@ class ExcelReportTest {
                 Path.of("../reports/data-quality/template.docx"))) {
             assertThatThrownBy(() -> report(other).fill("", List::of)).hasMessageContaining("is no Excel workbook");
         }
+    }
+
+    private void writeGroups(String besideItem, String totals) {
+        name("Shops", "@$A$2:$A$2");
+        name("Amounts", "@$B$2:$B$2");
+        name("Amount", "@$B$2");
+        name("Relative", "@B$2:B$2");
+        name("Limit", "@$B$1");
+        name("Alias", "Amounts");
+        name("Total", "SUM(@$B$2:$B$2)+1");
+        write(
+                sheet,
+                "North|=10",
+                "{{#shops}}{{items.shop}}|{{items.amount}}|" + besideItem,
+                "{{shops.shop}}|=SUM(B2:B2)|{{/shops}}",
+                totals);
+    }
+
+    private void name(String name, String formula) {
+        XSSFName defined = template.createName();
+        defined.setNameName(name);
+        defined.setRefersToFormula(formula.replace("@", "'Q1''s data'!"));
     }
 
     private static void write(XSSFSheet sheet, String... rows) {
