@@ -128,6 +128,10 @@ final class DiffReports implements Callable<Integer> {
         try (InputStream stream = Files.newInputStream(workbook);
                 XSSFWorkbook read = new XSSFWorkbook(stream)) {
             for (Sheet sheet : read) {
+                if (read.isSheetHidden(read.getSheetIndex(sheet))
+                        && sheet.getSheetName().matches("Rows_\\d+")) {
+                    continue; // it repeats visible cells for the formulas of a form
+                }
                 for (Row row : sheet) {
                     for (Cell cell : row) {
                         cells.put(

@@ -28,6 +28,7 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
+import org.dhatim.fastexcel.reader.SheetVisibility;
 
 /**
  * Reads the figures of a report from its workbook, which the reports of every release have. Empty lines separate tables. Before
@@ -59,7 +60,7 @@ public final class WorkbookFigures {
     private WorkbookFigures() {}
 
     /**
-     * Reads all sheets but the points of charts.
+     * Reads all sheets but the points of charts, and the hidden copies of rows that formulas of a form read.
      *
      * @throws IOException if it is no workbook
      */
@@ -68,7 +69,7 @@ public final class WorkbookFigures {
         try (ReadableWorkbook workbook =
                 new ReadableWorkbook(new ByteArrayInputStream(xlsx), new ReadingOptions(true, true))) {
             for (Sheet sheet : workbook.getSheets().toList()) {
-                if (!CHART_DATA.contains(sheet.getName())) {
+                if (!CHART_DATA.contains(sheet.getName()) && !repeatsRows(sheet)) {
                     reader.addSheet(sheet);
                 }
             }
@@ -76,6 +77,11 @@ public final class WorkbookFigures {
             throw new IOException("the workbook can't be read", e);
         }
         return new Figures(reader.figures.stream().limit(MAX_FIGURES).toList(), reader.figures.size() <= MAX_FIGURES);
+    }
+
+    private static boolean repeatsRows(Sheet sheet) {
+        return sheet.getVisibility() == SheetVisibility.HIDDEN
+                && sheet.getName().matches("Rows_\\d+");
     }
 
     private void addSheet(Sheet sheet) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Collections;
+import org.dhatim.fastexcel.VisibilityState;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,23 @@ class WorkbookFiguresTest {
 
         assertThat(many.all()).hasSize(WorkbookFigures.MAX_FIGURES);
         assertThat(many.isComplete()).isFalse();
+    }
+
+    @Test
+    void skipsTheHiddenCopiesOfRows() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Workbook workbook = new Workbook(bytes, "test", "1.0")) {
+            for (int number = 1; number <= 2; number++) {
+                Worksheet sheet = workbook.newWorksheet("Rows_" + number);
+                sheet.setVisibilityState(number == 1 ? VisibilityState.VISIBLE : VisibilityState.HIDDEN);
+                sheet.value(0, 0, "Tea");
+                sheet.value(0, 1, 7);
+            }
+        }
+
+        assertThat(WorkbookFigures.read(bytes.toByteArray()).all())
+                .extracting(Figures.Figure::table)
+                .containsExactly("Rows_1");
     }
 
     private static Figures figures(String... lines) throws IOException {
