@@ -40,6 +40,7 @@ final class Agreement {
     private final WorkbookEvaluator evaluator;
     private final boolean isRussian;
     private boolean dependsOnValues;
+    private boolean hasSumProduct;
 
     Agreement(XSSFCell cell, WorkbookEvaluator evaluator, String language) {
         this.cell = cell;
@@ -48,6 +49,7 @@ final class Agreement {
     }
 
     boolean holds(Term written) {
+        hasSumProduct = written.text().contains("SUMPRODUCT(");
         Term formula = cell.isPartOfArrayFormulaGroup()
                         || ARRAY_MODE.matcher(written.text()).find()
                 ? written
@@ -100,7 +102,9 @@ final class Agreement {
         if (NumbersAsText.isCall(argument)) {
             return call.operation().equals("*") && agrees(argument);
         }
-        if (!agrees(argument) || (argument.isArray() && !takesArray(call, parameter, argument))) {
+        if (!agrees(argument)
+                || (argument.isArray() && !takesArray(call, parameter, argument))
+                || losesCells(call, parameter, argument)) {
             return false;
         }
         return switch (parameter) {
@@ -124,6 +128,18 @@ final class Agreement {
             case KEY -> all(argument, key -> finds(call, key));
             case PATTERN -> all(argument, this::isPlainFormat);
         };
+    }
+
+    /** Of a calculated range in the place of one value, POI takes one cell also where a spreadsheet takes each. */
+    private boolean losesCells(Term call, Parameter parameter, Term range) {
+        if (!range.isCalculatedRange() || !(hasSumProduct || cell.isPartOfArrayFormulaGroup())) {
+            return false;
+        }
+        boolean takesAll = call.isOperator()
+                ? cell.isPartOfArrayFormulaGroup()
+                : parameter == Parameter.VALUE || takesArray(call, parameter, Term.of(range.text()));
+        return !takesAll
+                && all(Term.of("ROWS(" + range.text() + ")*COLUMNS(" + range.text() + ")>1"), BoolEval.TRUE::equals);
     }
 
     private boolean takesArray(Term call, Parameter parameter, Term array) {

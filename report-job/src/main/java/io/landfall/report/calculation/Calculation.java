@@ -117,9 +117,11 @@ public final class Calculation {
                 formulas,
                 cell -> evaluator.evaluateFormulaCell(cell) != CellType.ERROR
                         || cell.getErrorCellString().matches("#(DIV/0!|N/A|REF!|VALUE!|NUM!)"));
+        Map<XSSFCell, Term> terms = new LinkedHashMap<>();
         doubtUnless(formulas, cell -> {
             Agreement agreement = new Agreement(cell, evaluator._getWorkbookEvaluator(), language);
             Term formula = Term.parse(cell.getCellFormula(), cell, parsed);
+            terms.put(cell, formula);
             boolean holds = agreement.holds(formula);
             if (holds) {
                 reliable.put(cell, formula);
@@ -129,6 +131,12 @@ public final class Calculation {
             }
             return holds;
         });
+        DoubleCounts counts = new DoubleCounts(terms, evaluator._getWorkbookEvaluator());
+        terms.forEach((cell, formula) -> counts.in(formula, cell).ifPresent(function -> {
+            throw new ReportRefusedException(Message.of("form.rows-between")
+                    .with("cell", places.apply(cell))
+                    .with("function", function));
+        }));
         // POI has defined a name for each function that it lacks.
         workbook.getAllNames().stream().skip(names).toList().forEach(workbook::removeName);
     }

@@ -184,6 +184,10 @@ record Term(String text, String operation, List<Term> arguments, Optional<Area> 
                 .toArray();
     }
 
+    boolean isCalculatedRange() {
+        return List.of("OFFSET", "INDIRECT", "INDEX", ":").contains(operation);
+    }
+
     boolean isOperator() {
         return !operation.isEmpty() && "-+*/^%&<=>".indexOf(operation.charAt(0)) >= 0;
     }

@@ -22,7 +22,7 @@ final class Extracts {
     private final Map<Rows, Extract> extracts = new LinkedHashMap<>();
 
     /** Rows of a template; both ends belong to them. */
-    private record Rows(RowLayout layout, int top, int bottom) {}
+    private record Rows(RowLayout layout, int top, int bottom, boolean asNumbers) {}
 
     Extracts(XSSFWorkbook workbook) {
         this.workbook = workbook;
@@ -30,10 +30,18 @@ final class Extracts {
 
     /** The extract of some rows of a template, which from now on has these columns too. */
     Extract of(RowLayout layout, int top, int bottom, int left, int right) {
-        Extract extract =
-                extracts.computeIfAbsent(new Rows(layout, top, bottom), rows -> new Extract(rows, newSheet()));
+        Extract extract = of(new Rows(layout, top, bottom, false));
         extract.columns.set(left, right + 1);
         return extract;
+    }
+
+    private Extract of(Rows rows) {
+        return extracts.computeIfAbsent(rows, any -> new Extract(rows, newSheet()));
+    }
+
+    /** An extract whose first column has the numbers of the visible rows. */
+    Extract ofRowNumbers(RowLayout layout, int top, int bottom) {
+        return of(new Rows(layout, top, bottom, true));
     }
 
     private XSSFSheet newSheet() {
@@ -53,18 +61,20 @@ final class Extracts {
 
     /** The visible cell that a cell of an extract refers to. */
     static CellReference source(XSSFCell cell) {
-        return new CellReference(cell.getCellFormula());
+        return new CellReference(cell.getCellFormula().replaceAll("^ROW\\(|\\)$", ""));
     }
 
     static final class Extract {
         private final RowLayout layout;
         private final XSSFSheet sheet;
+        private final boolean hasNumbers;
         private final int[] sourceRows;
         private final BitSet columns = new BitSet();
 
         private Extract(Rows rows, XSSFSheet sheet) {
             this.layout = rows.layout();
             this.sheet = sheet;
+            this.hasNumbers = rows.asNumbers();
             this.sourceRows = layout.copies().stream()
                     .filter(copy ->
                             copy.origin().index() >= rows.top() && copy.origin().index() <= rows.bottom())
@@ -88,14 +98,21 @@ final class Extracts {
 
         private void fill() {
             XSSFSheet source = sheet.getWorkbook().getSheet(layout.sheet());
+            String prefix = "'" + layout.sheet().replace("'", "''") + "'!";
             for (int index = 0; index < sourceRows.length; index++) {
                 XSSFRow row = sheet.createRow(index);
+                if (hasNumbers) {
+                    row.createCell(0)
+                            .getCTCell()
+                            .addNewF()
+                            .setStringValue("ROW(" + prefix + "A" + (sourceRows[index] + 1) + ")");
+                }
                 for (XSSFCell cell : TemplateRow.cells(source.getRow(sourceRows[index]))) {
                     if (columns.get(cell.getColumnIndex()) && !isEmpty(cell)) { // a reference would make it 0
                         row.createCell(cell.getColumnIndex())
                                 .getCTCell()
                                 .addNewF()
-                                .setStringValue("'" + layout.sheet().replace("'", "''") + "'!" + cell.getReference());
+                                .setStringValue(prefix + cell.getReference());
                     }
                 }
             }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 final class RangeCalls {
     /** Of a call that is written out for each run; several must fit into a formula. */
     static final int MAX_LENGTH = 1000;
+
+    /** Excel calls a workbook damaged if a call has more. */
+    private static final int MAX_ARGUMENTS = 255;
 
     private static final Pattern ADDITIVE = Pattern.compile("(SUM|COUNT)IFS?|SUMPRODUCT");
 
@@ -70,9 +73,15 @@ final class RangeCalls {
      * @param texts of each run
      * @param hasOthers whether the rows between the runs have values
      * @param extract gives its address in an extract, if one can stand for it
+     * @param wide the same rows for {@code OFFSET}, which may read any column
      */
     record Range(
-            List<Run> runs, List<String> texts, boolean hasOthers, Labels labels, Optional<Supplier<String>> extract) {
+            List<Run> runs,
+            List<String> texts,
+            boolean hasOthers,
+            Labels labels,
+            Optional<Supplier<String>> extract,
+            Supplier<Range> wide) {
         int height() {
             return runs.stream().mapToInt(run -> run.last() - run.first() + 1).sum();
         }
@@ -88,8 +97,9 @@ final class RangeCalls {
         private final boolean takesRanges;
         private final boolean isConditional;
         private final List<Use> uses = new ArrayList<>();
+        private final List<Integer> commas = new ArrayList<>();
         private int argument;
-        private int firstComma;
+        private int addedArguments;
         private boolean hasUnknownRanges;
         private boolean hasOtherArrays;
 
@@ -112,6 +122,10 @@ final class RangeCalls {
                 return startsWithPair ? at % 2 == 0 : (at == 0 || at % 2 == 1);
             }
             return takesRanges && !is(at == 0 ? VALUE_FIRST : RANGE_FIRST);
+        }
+
+        boolean isOverArrays() {
+            return is(OVER_ARRAYS) && (name.equals("INDEX") ? argument == 0 : takesRangeAt(argument));
         }
 
         Stream<Range> ranges() {
@@ -181,7 +195,7 @@ final class RangeCalls {
 
     void begin(String function) {
         Call call = new Call(function.replace("_XLFN.", ""), tokens.size());
-        if (Set.of("OFFSET", "INDIRECT").contains(call.name)) {
+        if (call.name.equals("INDIRECT")) {
             unknownRange();
         } else if (call.takesRanges) {
             otherArray();
@@ -190,9 +204,21 @@ final class RangeCalls {
     }
 
     void nextArgument() {
-        if (!open.isEmpty() && open.getFirst().argument++ == 0) {
-            open.getFirst().firstComma = tokens.size();
+        if (!open.isEmpty()) {
+            open.getFirst().argument++;
+            open.getFirst().commas.add(tokens.size());
         }
+    }
+
+    /** How many arguments the innermost call can still take. */
+    int freeArguments() {
+        return MAX_ARGUMENTS - open.getFirst().argument - open.getFirst().addedArguments;
+    }
+
+    /** The text of an argument that has become several. */
+    String list(List<String> arguments) {
+        open.getFirst().addedArguments += arguments.size() - 1;
+        return String.join(",", arguments);
     }
 
     /** Anything that may stand for many cells, with the rows between. */
@@ -215,6 +241,10 @@ final class RangeCalls {
     }
 
     void range(Range range, boolean isWholeArgument) {
+        use(range, tokens.size(), isWholeArgument);
+    }
+
+    private void use(Range range, int token, boolean isWholeArgument) {
         owner().ifPresent(owner -> {
             List<Call> inner =
                     open.stream().takeWhile(call -> !call.equals(owner)).toList();
@@ -224,34 +254,77 @@ final class RangeCalls {
                                     || (call.name.matches("IF|CHOOSE") && call.argument > 0)
                                     || call.name.equals("TRANSPOSE"));
             // Otherwise it stands for its cell in the formula's row.
-            if (isPassedOn || isArrayFormula || open.stream().anyMatch(call -> call.is(OVER_ARRAYS))) {
-                owner.uses.add(new Use(range, tokens.size(), owner.argument, isWholeArgument && inner.isEmpty()));
+            if (isPassedOn || isOverArrays()) {
+                boolean isDirect = isWholeArgument && inner.isEmpty() && token == tokens.size();
+                owner.uses.add(new Use(range, token, owner.argument, isDirect));
+                owner.hasUnknownRanges |= !isInRow(token) && inner.stream().anyMatch(call -> call.name.equals("ROW"));
                 inner.forEach(call -> call.hasOtherArrays = true);
             }
         });
+    }
+
+    private boolean isOverArrays() {
+        return isArrayFormula || open.stream().anyMatch(Call::isOverArrays);
+    }
+
+    /** Whether a token is the argument of {@code ROW}. The token between them has the spaces, if any. */
+    private boolean isInRow(int token) {
+        return tokens.get(token - 2).equalsIgnoreCase("ROW(");
     }
 
     private Optional<Call> owner() {
         return open.stream().filter(call -> call.takesRangeAt(call.argument)).findFirst();
     }
 
-    void end() {
-        Call call = open.poll();
-        if (call != null && call.counts) {
+    /** Takes whether a comma or a closing parenthesis follows the call. */
+    void end(boolean endsArgument) {
+        if (open.isEmpty()) {
+            return;
+        }
+        if (freeArguments() < 1) {
+            wrong.add(function());
+        }
+        Call call = open.pop();
+        if (call.counts) {
             skipOthers(call);
-        } else if (call != null && call.name.equals("INDEX")) {
-            owner().ifPresent(owner -> passColumn(call, owner));
+        } else if (call.name.equals("INDEX") && argument(call, 1).matches("0?")) {
+            passRows(call, Use::range);
+        } else if (call.name.equals("OFFSET")) {
+            offset(call);
+        }
+        boolean isWholeArgument =
+                endsArgument && String.join("", tokens.subList(0, call.start)).matches("(?s).*[(,]\\s*");
+        if (!isWholeArgument && !isOverArrays()) { // an operator takes only the cell in the formula's row
+            owner().ifPresent(owner -> owner.uses.removeIf(use -> use.token() > call.start));
         }
     }
 
-    /** Without the number of a row, {@code INDEX} gives all rows to the call around it. */
-    private void passColumn(Call index, Call owner) {
-        if (textFrom(index.firstComma).matches("(?s),\\s*0?\\s*(,.*)?")) {
-            owner.hasUnknownRanges |= index.hasUnknownRanges;
-            index.uses.stream()
-                    .filter(use -> use.argument() == 0)
-                    .forEach(use -> owner.uses.add(new Use(use.range(), use.token(), owner.argument, false)));
+    /** An argument after the first, of a call that ends here; empty if it is left out. */
+    private String argument(Call call, int index) {
+        if (index > call.argument) {
+            return "";
         }
+        int end = index == call.argument ? tokens.size() : call.commas.get(index);
+        return String.join("", tokens.subList(call.commas.get(index - 1) + 1, end))
+                .strip();
+    }
+
+    private void offset(Call call) {
+        if (argument(call, 1).matches("0?")
+                && argument(call, 3).isEmpty()
+                && call.uses.stream().allMatch(use -> use.argument() == 0)) {
+            passRows(call, use -> use.range().wide().get());
+        } else {
+            unknownRange();
+        }
+    }
+
+    /** A call that only chooses columns gives all rows to the call around it. */
+    private void passRows(Call call, Function<Use, Range> result) {
+        if (call.hasUnknownRanges) {
+            unknownRange();
+        }
+        call.uses.stream().filter(use -> use.argument() == 0).forEach(use -> use(result.apply(use), use.token(), true));
     }
 
     private void skipOthers(Call call) {
@@ -268,15 +341,19 @@ final class RangeCalls {
             tokens.subList(call.start, tokens.size()).clear();
             tokens.add(sum);
         } else if (canExtract(call)) {
-            call.uses.stream()
-                    .filter(use -> use.range().runs().size() > 1)
-                    .forEach(use -> tokens.set(
-                            use.token(), use.range().extract().orElseThrow().get()));
+            call.uses.stream().filter(use -> use.range().runs().size() > 1).forEach(this::extract);
         } else if (call.uses.stream()
                 .allMatch(use -> takesOthers(call, use).orElse(use.range().hasOthers()))) {
             wrong.add(call.name);
         } else if (call.is(MATRIX)) {
             unknownRange();
+        }
+    }
+
+    private void extract(Use use) {
+        tokens.set(use.token(), use.range().extract().orElseThrow().get());
+        if (isInRow(use.token())) { // this extract lists the numbers of the visible rows
+            tokens.set(use.token() - 2, "(");
         }
     }
 

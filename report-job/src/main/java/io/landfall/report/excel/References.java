@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.poi.ss.SpreadsheetVersion;
 import org.apache.poi.ss.util.CellReference;
 import org.apache.poi.xssf.usermodel.XSSFCell;
@@ -40,6 +41,8 @@ final class References {
     /** POI knows no more arguments of these functions. */
     private static final int MAX_ARGUMENTS = 28;
 
+    private static final int LAST_COLUMN = SpreadsheetVersion.EXCEL2007.getLastColumnIndex();
+
     private final Map<String, RowLayout> sheets;
     private final RowLayout own;
     private final CellWriter writer;
@@ -58,7 +61,7 @@ final class References {
     /** The formula of a template's cell in a copy of its row. */
     String inCell(XSSFCell origin, Copy row) {
         CellFormula formula = new CellFormula(origin, row);
-        formula.append(origin.getCellFormula());
+        formula.append(origin.getCellFormula(), false);
         formula.calls.wrong().ifPresent(function -> {
             throw new ReportRefusedException(Message.of("form.rows-between")
                     .with("cell", ExcelTemplate.place(origin))
@@ -81,9 +84,10 @@ final class References {
                     + row.origin().index();
         }
 
-        void append(String formula) {
-            Matcher token = TOKEN.matcher(formula);
-            int done = 0;
+        void append(String part, boolean isArgument) {
+            String formula = isArgument ? "(" + part + ")" : " " + part + " ";
+            Matcher token = TOKEN.matcher(formula).region(1, formula.length() - 1);
+            int done = token.regionStart();
             while (token.find()) {
                 calls.append(formula.substring(done, token.start()));
                 done = token.end();
@@ -91,7 +95,7 @@ final class References {
                 if (token.group("function") != null) {
                     calls.begin(token.group("function").toUpperCase(Locale.ROOT));
                 } else if (text.equals(")")) {
-                    calls.end();
+                    calls.end(endsArgument(formula, token));
                 } else if (text.equals(",")) {
                     calls.nextArgument();
                 } else if (text.startsWith("{")) {
@@ -105,7 +109,7 @@ final class References {
                 }
                 calls.append(text);
             }
-            calls.append(formula.substring(done));
+            calls.append(formula.substring(done, token.regionEnd()));
         }
 
         private String name(String formula, Matcher name, String definition) {
@@ -123,10 +127,10 @@ final class References {
                 openNames.remove(definition);
                 return text;
             }
-            return namedFormula(name, definition);
+            return namedFormula(name, definition, isArgument(formula, name));
         }
 
-        private String namedFormula(Matcher name, String definition) {
+        private String namedFormula(Matcher name, String definition, boolean isArgument) {
             if (!refersTo(definition, range -> runs(range, List.of()).size() > 1, new HashSet<>())) {
                 if (definition.contains(":") || definition.contains("(") || definition.contains("{")) {
                     calls.unknownRange();
@@ -144,7 +148,9 @@ final class References {
                 }
                 return name.group();
             }
-            append("(" + definition + ")");
+            // The areas of a name become arguments, since a union can't join a sheet with its extract.
+            boolean takesList = isArgument && AGGREGATES.contains(calls.function());
+            append(takesList ? definition : "(" + definition + ")", isArgument);
             openNames.remove(definition);
             return "";
         }
@@ -169,7 +175,7 @@ final class References {
             boolean isRunning = !within.isEmpty() && isRunning(reference);
             List<Run> runs = isRunning ? running(reference, within) : runs(reference, around(reference, within));
             if (takesList && (!isRunning || hasValuesBetween(reference, runs))) {
-                return arguments(reference, calls.function(), runs);
+                return calls.list(arguments(reference, calls.function(), runs, calls.freeArguments()));
             }
             calls.range(
                     new RangeCalls.Range(
@@ -177,15 +183,19 @@ final class References {
                             ranges(reference, runs),
                             hasValuesBetween(reference, runs),
                             labels(reference, runs),
-                            extract(reference, calls.function(), runs)),
+                            extract(reference, calls.function(), runs),
+                            wide(reference, runs)),
                     isArgument);
             return range(reference, whole(runs));
         }
     }
 
     private static boolean isArgument(String formula, Matcher token) {
-        return formula.substring(0, token.start()).matches("(?s).*[(,]\\s*")
-                && formula.substring(token.end()).matches("(?s)\\s*[),].*");
+        return formula.substring(0, token.start()).matches("(?s).*[(,]\\s*") && endsArgument(formula, token);
+    }
+
+    private static boolean endsArgument(String formula, Matcher token) {
+        return formula.substring(token.end()).matches("(?s)\\s*[),].*");
     }
 
     private static boolean isAbsolute(Matcher reference) {
@@ -237,16 +247,36 @@ final class References {
         return () -> layout.between(runs).map(row -> isOneColumn ? writer.label(row, left) : Optional.empty());
     }
 
-    /** Empty if the function reads more than values: the numbers of rows, or which of them are subtotals. */
+    private Supplier<RangeCalls.Range> wide(Matcher reference, List<Run> runs) {
+        return wide(layout(reference), runs, extract(reference, "OFFSET", runs));
+    }
+
+    private static Supplier<RangeCalls.Range> wide(
+            RowLayout layout, List<Run> runs, Optional<Supplier<String>> extract) {
+        return () -> new RangeCalls.Range(
+                runs,
+                List.of(),
+                layout.hasValuesBetween(runs, 0, LAST_COLUMN),
+                () -> Stream.of(Optional.empty()),
+                extract,
+                wide(layout, runs, extract));
+    }
+
+    /** Empty if the function reads more than values, such as which of them are subtotals. */
     private Optional<Supplier<String>> extract(Matcher token, String function, List<Run> runs) {
-        if (Set.of("ROW", "ISFORMULA").contains(function)
+        if (function.equals("ISFORMULA")
                 || (Set.of("SUBTOTAL", "AGGREGATE").contains(function) && top(token) < bottom(token))) {
             return Optional.empty();
         }
         String text = token.group(); // the matcher moves on
         return Optional.of(() -> rewrite(text, reference -> {
-            int left = Math.max(0, column(reference, "left"));
-            int right = lastColumn(reference);
+            if (function.equals("ROW")) {
+                Extracts.Extract numbers = extracts.ofRowNumbers(layout(reference), top(reference), bottom(reference));
+                Run rows = numbers.rows(whole(runs));
+                return numbers.name() + "!$A$" + (rows.first() + 1) + ":$A$" + (rows.last() + 1);
+            }
+            int left = function.equals("OFFSET") ? 0 : Math.max(0, column(reference, "left"));
+            int right = function.equals("OFFSET") ? LAST_COLUMN : lastColumn(reference);
             Extracts.Extract extract = extracts.of(
                     layout(reference), top(reference), bottom(reference), Math.min(left, right), Math.max(left, right));
             return extract.name() + "!" + cells(reference, extract.rows(whole(runs)));
@@ -259,7 +289,7 @@ final class References {
 
     private static int lastColumn(Matcher reference) {
         int last = column(reference, reference.group("right") == null ? "left" : "right");
-        return last < 0 ? SpreadsheetVersion.EXCEL2007.getLastColumnIndex() : last;
+        return last < 0 ? LAST_COLUMN : last;
     }
 
     private static int column(Matcher reference, String side) {
@@ -314,22 +344,27 @@ final class References {
         return isFixed && isOwnCopy ? within.subList(0, within.size() - 1) : within;
     }
 
-    private String arguments(Matcher reference, String function, List<Run> rows) {
+    private List<String> arguments(Matcher reference, String function, List<Run> rows, int free) {
         List<String> runs = ranges(reference, rows);
-        String list = String.join(",", runs);
-        if (runs.size() <= MAX_ARGUMENTS) {
-            return list;
+        int length = String.join(",", runs).length();
+        // SUBTOTAL follows a reader's filter only on the visible sheet.
+        boolean fits = function.equals("SUBTOTAL")
+                ? runs.size() <= free && length < SheetFiller.MAX_FORMULA_LENGTH / 2
+                : runs.size() <= Math.min(MAX_ARGUMENTS, free - MAX_ARGUMENTS);
+        if (fits || runs.size() == 1) {
+            return runs;
         }
-        if (list.length() > RangeCalls.MAX_LENGTH
-                || !Set.of("SUM", "MIN", "MAX").contains(function)) {
-            return extract(reference, function, rows).map(Supplier::get).orElse(list);
+        if (length > RangeCalls.MAX_LENGTH || !Set.of("SUM", "MIN", "MAX").contains(function)) {
+            return extract(reference, function, rows)
+                    .map(address -> List.of(address.get()))
+                    .orElse(runs);
         }
         List<String> parts = new ArrayList<>();
         for (int i = 0; i < runs.size(); i += MAX_ARGUMENTS) {
             parts.add(function + "(" + String.join(",", runs.subList(i, Math.min(runs.size(), i + MAX_ARGUMENTS)))
                     + ")");
         }
-        return String.join(",", parts);
+        return parts;
     }
 
     private static List<String> ranges(Matcher reference, List<Run> runs) {

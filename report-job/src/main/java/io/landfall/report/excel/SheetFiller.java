@@ -24,7 +24,7 @@ import org.openxmlformats.schemas.spreadsheetml.x2006.main.STCellFormulaType;
 
 /** Writes the rows of a sheet anew, from an unchanged copy of its template. */
 final class SheetFiller {
-    private static final int MAX_FORMULA_LENGTH = 8192;
+    static final int MAX_FORMULA_LENGTH = 8192;
     private static final double CHART_POINTS = 480;
 
     private final XSSFSheet template;

@@ -69,6 +69,12 @@ class ExcelReportTest {
                             RowFactory.create("South", "salt", 60)),
             "wordy", table("text", RowFactory.create("Q&A ".repeat(80))),
             "none", table("amount"),
+            "forty",
+                    table(
+                            "n",
+                            IntStream.rangeClosed(1, 40)
+                                    .mapToObj(n -> RowFactory.create(n))
+                                    .toArray(Row[]::new)),
             "many",
                     table(
                             "n",
@@ -174,6 +180,12 @@ class ExcelReportTest {
             SUM(Amount) | 100
             SUBTOTAL(9,Alias) | 100
             SUM(INDEX(A2:B2,0,2)) | 100
+            SUM(OFFSET(A2:A2,0,1)) | 100
+            LARGE(OFFSET(Shops,0,MATCH(10,A1:B1,0)-1,,1),2) | 30
+            SUM(Beside)+LARGE(Beside,2) | 130
+            SUM(OFFSET(B2,0,0,2,1)) | 40
+            SUM(OFFSET(B2,0,0,5,1))/2 | 100
+            SUM(Areas) | 110
             2*Total | 202
             SUMIF(Shops,A1,Amounts) | 40
             SUMPRODUCT(Amounts,B2:B2) | 4600
@@ -192,7 +204,10 @@ class ExcelReportTest {
         writeGroups(
                 "=MAX(0,Amounts*2)",
                 "=AVERAGEIF(Shops,A1,C2:C2)|=SUMPRODUCT(B2:B2/COUNTIF(A2:A2,A2:A2))|=QUARTILE(Amounts,2)"
-                        + "|=SUMPRODUCT(ISNUMBER(MATCH(Shops,A1:B1,0))*Amounts)|=SUMPRODUCT((Amounts>Limit)*ROW(Amounts))");
+                        + "|=SUMPRODUCT(ISNUMBER(MATCH(Shops,A1:B1,0))*Amounts)|=SUMPRODUCT((Amounts>Limit)*ROW(Amounts))"
+                        + "|=AVERAGEIF(A2:A2,A1,OFFSET(A2:A2,0,1))|=SUMPRODUCT(SUMIF(A2:A2,INDEX(A2:B2,0,1),B2:B2))"
+                        + "|=SUMPRODUCT(MAX((Shops=A1)*ROW(Shops)))|=SUMPRODUCT(--(Beside>Limit))");
+        sheet.setFitToPage(true);
         try (LibreOffice office = LibreOffice.installed().orElseThrow()) {
             byte[] filled = new ExcelReport(
                             saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
@@ -202,7 +217,7 @@ class ExcelReportTest {
 
             assertThat(lines(new XSSFWorkbook(new ByteArrayInputStream(filled)).getSheetAt(0)))
                     .contains("North|30|60")
-                    .endsWith("40|80|30|40|8");
+                    .endsWith("40|80|30|40|8|20|140|3|2");
             try (PDDocument printed = Loader.loadPDF(pdf.toByteArray())) {
                 assertThat(printed.getNumberOfPages()).isEqualTo(1);
             }
@@ -215,6 +230,49 @@ class ExcelReportTest {
 
         assertThat(lines(filled().getSheetAt(0)))
                 .contains("North|10|0.1|25|North10", "North|30|0.3|60|North30", "South|60|0.6|-60|South60");
+    }
+
+    @Test
+    void aRangeThatReachesAnOperatorStaysInItsRow() throws IOException {
+        assumeTrue(LibreOffice.installed().isPresent(), "LibreOffice is not installed");
+        writeGroups(
+                "=MAX(0,(Amounts)*2)|=MAX(0,2*INDEX(Amounts,0,1))|=MAX(0,Beside*2)"
+                        + "|=LOOKUP(MAX(0,Amounts*2),{0,120})|=MAX(0,IF(Limit>0,Amounts,0)*2)",
+                "");
+        try (LibreOffice office = LibreOffice.installed().orElseThrow()) {
+            byte[] filled = new ExcelReport(
+                            saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
+                    .fill("", List::of);
+
+            assertThat(lines(new XSSFWorkbook(new ByteArrayInputStream(filled)).getSheetAt(0)))
+                    .contains("South|60" + "|120".repeat(5));
+        }
+    }
+
+    @Test
+    void subtotalReadsTheVisibleRowsSoThatItFollowsAFilter() throws IOException {
+        write(sheet, "{{#forty}}{{forty.n}}", "=SUM(A1:A1)|{{/forty}}", "=SUBTOTAL(9,A1:A1)");
+        XSSFWorkbook filled = filled();
+
+        assertThat(lines(filled.getSheetAt(0))).endsWith("820");
+        assertThat(filled.getNumberOfSheets()).isEqualTo(1);
+    }
+
+    @Test
+    void refusesMoreArgumentsThanExcelReads() {
+        write(sheet, "{{#many}}{{many.n}}", "=1", "=SUM(A1:A2)|{{/many}}", "=SUBTOTAL(9,A1:A2)");
+
+        assertThatThrownBy(this::filled).hasMessageContainingAll("A4", "subtotals");
+    }
+
+    @Test
+    void aCalculatedRangeOfAnotherSheetMayHaveSubtotalsThatAreSkipped() throws IOException {
+        write(sheet, "=SUBTOTAL(9,OFFSET(Items!A1,0,0,5,1))");
+        write(template.createSheet("Items"), "{{#shops}}{{items.amount}}", "=SUBTOTAL(9,A1:A1)|{{/shops}}");
+        assertThat(lines(filled().getSheetAt(0))).containsExactly("100");
+
+        write(sheet, "=SUM(OFFSET(Items!A1,0,0,5,1))");
+        assertThatThrownBy(this::filled).hasMessageContainingAll("data!A1", "subtotals");
     }
 
     @Test
@@ -257,7 +315,16 @@ class ExcelReportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"AVERAGEIF(A2:A2,A1,OFFSET(A2:A2,0,1))", "SUM(Relative)"})
+    @ValueSource(
+            strings = {
+                "AVERAGEIF(A2:A2,A1,OFFSET(A2,0,1,4))",
+                "SUM(Relative)",
+                "SUM(Growing)",
+                "1+SUM(OFFSET(B2,0,0,ROWS(B2:B2),1))",
+                "SUM(INDIRECT(\"B2:B\"&ROW()-2))",
+                "SUM(B2:OFFSET(B4,-2,0))",
+                "SUBTOTAL(9,OFFSET(A2:A2,0,1))"
+            })
     void refusesAFunctionThatCannotSkipSubtotals(String formula) {
         writeGroups("", "=" + formula);
 
@@ -421,6 +488,9 @@ class ExcelReportTest {
         name("Amount", "@$B$2");
         name("Relative", "@B$2:B$2");
         name("Limit", "@$B$1");
+        name("Beside", "OFFSET(@$A$2:$A$2,0,1)");
+        name("Growing", "OFFSET(@$B$2,0,0,COUNT(@$B$2:$B$3),1)");
+        name("Areas", "@$B$2:$B$2,@$B$1");
         name("Alias", "Amounts");
         name("Total", "SUM(@$B$2:$B$2)+1");
         write(
