@@ -186,6 +186,8 @@ class ExcelReportTest {
             SUM(OFFSET(B2,0,0,2,1)) | 40
             SUM(OFFSET(B2,0,0,5,1))/2 | 100
             SUM(Areas) | 110
+            SUM(WithSubtotals)/2 | 100
+            SUM(OFFSET(A2:A3,0,1))/2 | 100
             2*Total | 202
             SUMIF(Shops,A1,Amounts) | 40
             SUMPRODUCT(Amounts,B2:B2) | 4600
@@ -486,6 +488,7 @@ class ExcelReportTest {
         name("Shops", "@$A$2:$A$2");
         name("Amounts", "@$B$2:$B$2");
         name("Amount", "@$B$2");
+        name("WithSubtotals", "@$B$2:$B$3");
         name("Relative", "@B$2:B$2");
         name("Limit", "@$B$1");
         name("Beside", "OFFSET(@$A$2:$A$2,0,1)");
