@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.database.Database;
 import io.landfall.chat.ChatServer;
+import io.landfall.servers.ServerProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +101,7 @@ class BotMainTest {
 
     @Test
     void servesThePageWithoutTelegram() throws Exception {
-        int port = freePort();
+        int port = ServerProcess.freePort();
         Process process = start(Map.of("LANDFALL_TELEGRAM_TOKEN", "", "LANDFALL_PORT_WEB", Integer.toString(port)));
         try {
             Eventually.holds(() -> output(process).contains("bot: without Telegram"));
@@ -130,13 +130,6 @@ class BotMainTest {
         }
     }
 
-    /** The bot's own page may run on this machine, too. */
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
-    }
-
     private Process start(Map<String, String> settings) throws IOException {
         Map<String, String> environment = new HashMap<>(Map.of(
                 "LANDFALL_TELEGRAM_TOKEN",
@@ -151,7 +144,7 @@ class BotMainTest {
                 TestDatabase.password(),
                 "LANDFALL_DATASETS",
                 "../datasets"));
-        environment.put("LANDFALL_PORT_WEB", Integer.toString(freePort()));
+        environment.put("LANDFALL_PORT_WEB", Integer.toString(ServerProcess.freePort()));
         // Not the usual ports, where a local run may listen.
         environment.put("LANDFALL_KAFKA", "127.0.0.1:" + closed.getLocalPort());
         environment.put("LANDFALL_WEBHDFS", "http://127.0.0.1:" + closed.getLocalPort());

@@ -11,8 +11,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.store.ContractSet;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.landfall.servers.ServerProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -75,10 +74,7 @@ final class Offices implements AutoCloseable {
 
     /** A bot whose pages need a login. */
     static Offices withLogins(Path folder) throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = ServerProcess.freePort();
         return new Offices(folder, CONTRACT, LoneBot.MAIL, Optional.of(URI.create("http://127.0.0.1:" + port)));
     }
 

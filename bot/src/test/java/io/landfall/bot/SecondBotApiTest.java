@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.servers.ServerProcess;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -45,9 +45,7 @@ class SecondBotApiTest {
             Files.write(INSTALLED.resolve(file), Files.readAllBytes(SOURCE.resolve(file)));
         }
         run("npm", "ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error");
-        try (ServerSocket free = new ServerSocket(0)) {
-            address = URI.create("http://127.0.0.1:" + free.getLocalPort() + "/");
-        }
+        address = URI.create("http://127.0.0.1:" + ServerProcess.freePort() + "/");
         server = new ProcessBuilder("node", "server.js", Integer.toString(address.getPort()))
                 .directory(INSTALLED.toFile())
                 .redirectErrorStream(true)

@@ -2,10 +2,9 @@ package io.landfall.bot;
 
 import io.landfall.bot.database.Database;
 import io.landfall.publish.server.PostgresServer;
+import io.landfall.servers.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -83,7 +82,7 @@ public final class TestDatabase {
         if (running == null) {
             try {
                 Path folder = Files.createTempDirectory("postgres");
-                PostgresServer started = PostgresServer.start(folder, freePort());
+                PostgresServer started = PostgresServer.start(folder, ServerProcess.freePort());
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> end(started, folder)));
                 running = started;
             } catch (IOException e) {
@@ -97,12 +96,6 @@ public final class TestDatabase {
             open(url(running, "template_of_tests")).close();
         }
         return running;
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     private static void execute(String sql) {

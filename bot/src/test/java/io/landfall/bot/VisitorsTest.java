@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.web.WebServer;
 import io.landfall.contract.event.EventData;
+import io.landfall.servers.ServerProcess;
 import java.io.IOException;
 import java.net.CookieManager;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,9 +37,7 @@ class VisitorsTest {
 
     @BeforeEach
     void starts() throws Exception {
-        try (ServerSocket free = new ServerSocket(0)) {
-            address = URI.create("http://127.0.0.1:" + free.getLocalPort());
-        }
+        address = URI.create("http://127.0.0.1:" + ServerProcess.freePort());
         bot = new LoneBot(folder, URI.create("http://127.0.0.1:1"), Optional.of(address));
         server = bot.bot.pages(address.getPort());
         bot.answerCommands(reason -> "done", EventData.Outcome.DONE);

@@ -14,9 +14,8 @@ import io.landfall.publish.ledger.PublishLedger;
 import io.landfall.publish.postgres.PostgresTarget;
 import io.landfall.publish.server.PostgresServer;
 import io.landfall.servers.FolderAsHdfs;
+import io.landfall.servers.ServerProcess;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,10 +54,7 @@ public abstract class PublishedRowsFixture {
 
     @BeforeAll
     static void startsPostgresql() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = ServerProcess.freePort();
         server = PostgresServer.start(home.resolve("postgres"), port);
     }
 

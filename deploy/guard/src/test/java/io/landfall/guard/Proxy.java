@@ -2,15 +2,14 @@ package io.landfall.guard;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.landfall.servers.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,7 @@ final class Proxy implements AutoCloseable {
                         "\\$interface [a-z-]+:\\d+",
                         "\\$interface 127.0.0.1:" + behind.getAddress().getPort()));
         while (listens.find()) {
-            int port = freePort(ports.values());
+            int port = ServerProcess.freePort();
             ports.put(Integer.valueOf(listens.group(1)), port);
             listens.appendReplacement(configuration, "listen 127.0.0.1:" + port + ";");
         }
@@ -89,12 +88,6 @@ final class Proxy implements AutoCloseable {
     private static String moved(String file, Path folder) throws IOException {
         return Files.readString(CONFIGURATION.resolve(file))
                 .replaceAll("(/tmp|/etc/nginx|/run/secrets)/", Matcher.quoteReplacement(folder + "/"));
-    }
-
-    private static int freePort(Collection<Integer> taken) throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return taken.contains(socket.getLocalPort()) ? freePort(taken) : socket.getLocalPort();
-        }
     }
 
     private void awaitAnswer(Path output) throws IOException {

@@ -16,10 +16,9 @@ import io.landfall.report.query.Extent;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ReportSource;
 import io.landfall.report.spark.SharedSparkSession;
+import io.landfall.servers.ServerProcess;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,9 +75,9 @@ class CurrentRowsTest {
         System.setProperty("spark.sql.codegen.factoryMode", "NO_CODEGEN");
         System.setProperty("spark.sql.codegen.wholeStage", "false");
         System.setProperty("spark.sql.adaptive.enabled", "false");
-        int port = freePort();
+        int port = ServerProcess.freePort();
         try (SharedSparkSession spark = NotebooksMain.start(Integer.toString(port));
-                PostgresServer postgres = PostgresServer.start(folder.resolve("postgres"), freePort());
+                PostgresServer postgres = PostgresServer.start(folder.resolve("postgres"), ServerProcess.freePort());
                 TestingPublisher publisher =
                         new TestingPublisher(folder.resolve("hdfs"), postgres, folder.resolve("outbox"))) {
             DatasetViews views = new DatasetViews(spark.session(), root());
@@ -226,11 +225,5 @@ class CurrentRowsTest {
 
     private org.apache.hadoop.fs.Path root() {
         return new org.apache.hadoop.fs.Path(folder.resolve("hdfs").toUri());
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 }

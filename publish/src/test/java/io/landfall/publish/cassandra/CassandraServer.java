@@ -1,9 +1,8 @@
 package io.landfall.publish.cassandra;
 
+import io.landfall.servers.ServerProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,23 +19,20 @@ final class CassandraServer implements AutoCloseable {
     /** Starts the process; see {@link #awaitStart}. */
     CassandraServer(Path folder) throws IOException {
         Path settings = folder.resolve("cassandra.yaml");
-        try (ServerSocket clients = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket nodes = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = clients.getLocalPort();
-            Files.writeString(settings, """
-                    partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-                    endpoint_snitch: SimpleSnitch
-                    seed_provider:
-                      - {class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: "127.0.0.1:%2$d"}]}
-                    listen_address: 127.0.0.1
-                    rpc_address: 127.0.0.1
-                    native_transport_port: %1$d
-                    storage_port: %2$d
-                    commitlog_sync: periodic
-                    commitlog_sync_period: 10000ms
-                    write_request_timeout: 20s
-                    """.formatted(port, nodes.getLocalPort()));
-        }
+        port = ServerProcess.freePort();
+        Files.writeString(settings, """
+                partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+                endpoint_snitch: SimpleSnitch
+                seed_provider:
+                  - {class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: "127.0.0.1:%2$d"}]}
+                listen_address: 127.0.0.1
+                rpc_address: 127.0.0.1
+                native_transport_port: %1$d
+                storage_port: %2$d
+                commitlog_sync: periodic
+                commitlog_sync_period: 10000ms
+                write_request_timeout: 20s
+                """.formatted(port, ServerProcess.freePort()));
         process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElse("java"),
                         "-Xmx512m",

@@ -7,8 +7,6 @@ import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.publish.targets.Queries;
 import io.landfall.servers.ServerProcess;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -42,10 +40,7 @@ class ProgramsTest {
     @Test
     void thoseThatAreBroughtKnowLettersOfEveryAlphabet() throws Exception {
         Programs brought = Programs.brought(folder.resolve("programs"));
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = ServerProcess.freePort();
         try (PostgresServer server = PostgresServer.start(folder, port, brought, Optional.empty())) {
             assertThat(answer(server, "SELECT lower('ЁЖ') || current_setting('server_version_num')::int / 10000"))
                     .isEqualTo("ёж" + brought.version());

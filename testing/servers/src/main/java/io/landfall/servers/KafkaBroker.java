@@ -17,12 +17,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 public final class KafkaBroker implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 300;
 
-    private final Process process;
-    private final String address;
+    private final ServerProcess server;
 
-    private KafkaBroker(Process process, String address) {
-        this.process = process;
-        this.address = address;
+    private KafkaBroker(ServerProcess server) {
+        this.server = server;
     }
 
     /** Starts it from the class path of the tests. */
@@ -52,23 +50,27 @@ public final class KafkaBroker implements AutoCloseable {
                 group.initial.rebalance.delay.ms=0
                 """.formatted(port, controller, folder.resolve("log"), others) + more);
         List<String> format = List.of("format", "-t", "4L6g3nShT-eMCtK--X86sw", "-c", settings.toString());
-        Process formatting = java(folder, "kafka.tools.StorageTool", format);
+        Path log = folder.resolve("format.log");
+        Process formatting = new ProcessBuilder(java("kafka.tools.StorageTool", format))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         if (formatting.waitFor() != 0) {
-            throw new IllegalStateException("formatting failed: " + Files.readString(folder.resolve("kafka.log")));
+            throw new IllegalStateException("formatting failed: " + Files.readString(log));
         }
-        return new KafkaBroker(java(folder, "kafka.Kafka", List.of(settings.toString())), "127.0.0.1:" + port);
+        return new KafkaBroker(ServerProcess.start(folder, port, java("kafka.Kafka", List.of(settings.toString()))));
     }
 
     /** As {@code host:port}. */
     public String address() {
-        return address;
+        return server.address();
     }
 
-    /** Makes topics; waits until the broker is up. */
+    /** Makes topics. */
     public void create(Collection<String> topics) throws InterruptedException, ExecutionException {
         try (Admin admin = Admin.create(Map.of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
-                address,
+                address(),
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
                 PATIENCE_SECONDS * 1000))) {
             admin.createTopics(topics.stream()
@@ -81,10 +83,10 @@ public final class KafkaBroker implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join(); // its data are not needed again
+        server.close();
     }
 
-    private static Process java(Path folder, String main, List<String> arguments) throws IOException {
+    private static String[] java(String main, List<String> arguments) {
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         List<String> command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElse("java"),
@@ -97,10 +99,6 @@ public final class KafkaBroker implements AutoCloseable {
                 classPath,
                 main));
         command.addAll(arguments);
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        folder.resolve("kafka.log").toFile()))
-                .start();
+        return command.toArray(String[]::new);
     }
 }

@@ -1,22 +1,27 @@
 package io.landfall.servers;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ConnectException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /** An installed program that listens on loopback. If it is missing, the test is skipped with the reason; in CI it fails. */
 public final class ServerProcess implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final int FIRST_PORT = 30_000;
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+    private static final List<DatagramSocket> RESERVED = new ArrayList<>();
 
     private final Process process;
     private final int port;
@@ -28,10 +33,28 @@ public final class ServerProcess implements AutoCloseable {
         this.log = log;
     }
 
-    /** A port that is free now, and that no earlier call returned. */
-    public static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return GIVEN.add(socket.getLocalPort()) ? socket.getLocalPort() : freePort();
+    /**
+     * A port that stays free while its server starts. It lies below those that the operating system hands out, and this process
+     * holds the UDP port of the same number until it ends, so that tests in other processes skip it.
+     */
+    public static synchronized int freePort() throws IOException {
+        for (int port = FIRST_PORT; port < FIRST_EPHEMERAL_PORT; port++) {
+            if (reserves(port)) {
+                return port;
+            }
+        }
+        throw new IOException("no port is free from " + FIRST_PORT + " on");
+    }
+
+    private static boolean reserves(int port) throws IOException {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        try (ServerSocket trial = new ServerSocket()) {
+            RESERVED.add(new DatagramSocket(address));
+            trial.setReuseAddress(false); // not every server can take a port whose connections linger
+            trial.bind(address);
+            return true;
+        } catch (BindException e) {
+            return false; // in use
         }
     }
 
