@@ -81,7 +81,11 @@ public final class ReportService {
                 warmUp.startSpark();
                 startUpgradeNotes(settings.uri(Setting.HDFS));
             }
-            marks.ifPresent(new SparkAtRest(spark, service, warmUp, contracts, settings.text(Setting.KAFKA))::start);
+            Runnable wake = () -> {
+                job.printer().ifPresent(WarmUpReport::startPrinter);
+                warmUp.startSpark();
+            };
+            marks.ifPresent(new SparkAtRest(spark, service, wake, contracts, settings.text(Setting.KAFKA))::start);
             // After Spark's start, so that a stop does not wait for it.
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service, ended), "stop"));
             if (LibreOffice.installed().isEmpty()) {

@@ -24,19 +24,15 @@ final class SparkAtRest {
 
     private final SharedSparkSession spark;
     private final KafkaReportService service;
-    private final WarmUpReport warmUp;
+    private final Runnable wake;
     private final Contracts contracts;
     private final String kafka;
 
     SparkAtRest(
-            SharedSparkSession spark,
-            KafkaReportService service,
-            WarmUpReport warmUp,
-            Contracts contracts,
-            String kafka) {
+            SharedSparkSession spark, KafkaReportService service, Runnable wake, Contracts contracts, String kafka) {
         this.spark = spark;
         this.service = service;
-        this.warmUp = warmUp;
+        this.wake = wake;
         this.contracts = contracts;
         this.kafka = kafka;
     }
@@ -81,7 +77,7 @@ final class SparkAtRest {
             while (!spark.isLoaded()) {
                 if (files.datasets(INTERVAL).stream().anyMatch(this::hasReports)) {
                     LOG.info("a file has arrived; starting Spark");
-                    warmUp.startSpark();
+                    wake.run();
                     service.idleAgain();
                 }
             }

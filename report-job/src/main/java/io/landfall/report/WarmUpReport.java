@@ -11,6 +11,7 @@ import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.report.ledger.DatasetFiles;
+import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.query.Extent;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ReportSource;
@@ -53,6 +54,21 @@ final class WarmUpReport {
         } catch (Exception e) { // also undeclared ones; each report tries again
             LOG.warn("the first report will take longer: {}", e.getMessage());
         }
+    }
+
+    /** Starts LibreOffice in the background, since Spark's start leaves a core free. */
+    static void startPrinter(LibreOffice printer) {
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        printer.prepare();
+                    } catch (IOException e) {
+                        LOG.warn("the first PDF will take longer: {}", e.toString());
+                    }
+                },
+                "printer");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     void run() {

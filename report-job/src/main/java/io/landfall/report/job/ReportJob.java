@@ -230,7 +230,8 @@ public final class ReportJob implements AutoCloseable {
         return followed.computeIfAbsent(dataset, name -> new FollowedDataset(files, name));
     }
 
-    private synchronized Optional<LibreOffice> printer() {
+    /** What prints its documents, if it is installed. */
+    public synchronized Optional<LibreOffice> printer() {
         if (printer.isEmpty()) {
             printer = printers.get();
         }

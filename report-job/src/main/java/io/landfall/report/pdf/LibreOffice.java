@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -89,19 +90,7 @@ public final class LibreOffice implements AutoCloseable {
         Path log = folder.resolve("log");
         try {
             Files.write(copy, document);
-            if (profile == null) {
-                profile = Files.createTempDirectory("landfall-libreoffice");
-            }
-            ProcessBuilder command = new ProcessBuilder(
-                            program.toString(),
-                            "-env:UserInstallation=" + profile.toUri(),
-                            "--headless",
-                            "--norestore",
-                            "--convert-to",
-                            filter,
-                            "--outdir",
-                            results.toString(),
-                            copy.toString())
+            ProcessBuilder command = command("--convert-to", filter, "--outdir", results.toString(), copy.toString())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile());
             if (ending.equals("xlsx")) {
@@ -116,6 +105,24 @@ public final class LibreOffice implements AutoCloseable {
         } finally {
             FolderTree.remove(folder);
         }
+    }
+
+    /** Starts it without a document, so that the first one finds its settings made and its libraries in memory. */
+    public synchronized void prepare() throws IOException {
+        await(command("--terminate_after_init")
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start());
+    }
+
+    private ProcessBuilder command(String... arguments) throws IOException {
+        if (profile == null) {
+            profile = Files.createTempDirectory("landfall-libreoffice");
+        }
+        List<String> command = new ArrayList<>(
+                List.of(program.toString(), "-env:UserInstallation=" + profile.toUri(), "--headless", "--norestore"));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
     }
 
     @Override

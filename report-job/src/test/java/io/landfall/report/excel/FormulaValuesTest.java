@@ -65,6 +65,7 @@ class FormulaValuesTest {
         cases.add(new Case(false, "OFFSET(B1,ROW()-2,0)*2", "44")); // ordinary, but uses a value of LibreOffice
         ByteArrayOutputStream pdf = new ByteArrayOutputStream();
         try (LibreOffice office = LibreOffice.installed().orElseThrow()) {
+            office.prepare();
             byte[] filled = report(cases, Optional.of(office)).fill("", List::of);
             assertValues(filled, cases);
             office.print(Files.write(folder.resolve("filled.xlsx"), filled), "ru", pdf);
