@@ -182,6 +182,11 @@ public final class ColumnNames {
 
     /** The header with the most names of columns; the first and lowest of equals. Empty if no row has any. */
     public Optional<Frame> findHeader(List<Row> head) {
+        return findHeader(head, 0);
+    }
+
+    /** The same among rows that are wide enough to beat a header with so many names. */
+    Optional<Frame> findHeader(List<Row> head, int toBeat) {
         Optional<Frame> best = Optional.empty();
         int most = 0;
         int end = head.size();
@@ -190,7 +195,7 @@ public final class ColumnNames {
         for (int to = 1; to <= end && most < inFile.size(); to++) {
             for (int from = to - 1;
                     from >= Math.max(0, to - MAX_HEIGHT)
-                            && Math.max(head.get(from).size(), head.get(to - 1).size()) > most;
+                            && Math.max(head.get(from).size(), head.get(to - 1).size()) > Math.max(most, toBeat);
                     from--) {
                 Frame frame = withoutGroups(Frame.of(head, from, to));
                 int count = count(frame.names());
