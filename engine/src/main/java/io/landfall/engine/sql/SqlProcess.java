@@ -110,7 +110,7 @@ final class SqlProcess implements AutoCloseable {
             }
             log.warn(
                     "the SQL for {} failed in attempt {} of {}: {}",
-                    request.file().name(),
+                    dataset + "/" + request.file().name(),
                     number,
                     attempts,
                     attempt.answer().mistakes());
