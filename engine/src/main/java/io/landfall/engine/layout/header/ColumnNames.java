@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Matches the names in a file with a contract's columns: as declared, then normalised, then by aliases. Equal names are
@@ -39,6 +40,7 @@ public final class ColumnNames {
     private final Map<String, List<Integer>> normalised = new HashMap<>();
     private final Map<String, List<Integer>> aliases = new HashMap<>();
     private final List<Integer> inFile;
+    private final int longestKey;
 
     /** Prepares the names of a contract. */
     public ColumnNames(DatasetContract contract) {
@@ -57,6 +59,10 @@ public final class ColumnNames {
             contract.reading().aliasesOf(column).forEach(alias -> add(aliases, key(alias), index));
             column.unit().ifPresent(unit -> add(aliases, HeaderKey.of(column.source() + unit), index));
         }
+        this.longestKey = Stream.concat(normalised.keySet().stream(), aliases.keySet().stream())
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
     }
 
     /** The depths 1.5, 15 and -15 differ only in punctuation. */
@@ -180,6 +186,12 @@ public final class ColumnNames {
         return lower;
     }
 
+    /** One cell that is longer than any name, as each line is under a wrong delimiter. */
+    private boolean isUnsplit(Row row) {
+        return row.size() == 1
+                && key(renaming.apply(HeaderKey.tidy(row.text(0)))).length() > longestKey;
+    }
+
     /** The header with the most names of columns; the first and lowest of equals. Empty if no row has any. */
     public Optional<Frame> findHeader(List<Row> head) {
         return findHeader(head, 0);
@@ -193,9 +205,10 @@ public final class ColumnNames {
         int top = 0;
         int bottom = 0;
         for (int to = 1; to <= end && most < inFile.size(); to++) {
+            int tooNarrow = Math.max(toBeat, isUnsplit(head.get(to - 1)) ? 1 : 0);
             for (int from = to - 1;
                     from >= Math.max(0, to - MAX_HEIGHT)
-                            && Math.max(head.get(from).size(), head.get(to - 1).size()) > Math.max(most, toBeat);
+                            && Math.max(head.get(from).size(), head.get(to - 1).size()) > Math.max(most, tooNarrow);
                     from--) {
                 Frame frame = withoutGroups(Frame.of(head, from, to));
                 int count = count(frame.names());
