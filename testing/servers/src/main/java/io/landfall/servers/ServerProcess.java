@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Assumptions;
 public final class ServerProcess implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int FIRST_PORT = 30_000;
-    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+    private static final int PORTS = 1_000;
     private static final List<DatagramSocket> RESERVED = new ArrayList<>();
 
     private final Process process;
@@ -35,10 +35,10 @@ public final class ServerProcess implements AutoCloseable {
 
     /**
      * A port that stays free while its server starts. It lies below those that the operating system hands out, and this process
-     * holds the UDP port of the same number until it ends, so that tests in other processes skip it.
+     * holds a UDP port for it until it ends, so that tests in other processes skip it. HTTP/3 needs the one of the same number.
      */
     public static synchronized int freePort() throws IOException {
-        for (int port = FIRST_PORT; port < FIRST_EPHEMERAL_PORT; port++) {
+        for (int port = FIRST_PORT; port < FIRST_PORT + PORTS; port++) {
             if (reserves(port)) {
                 return port;
             }
@@ -47,11 +47,11 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     private static boolean reserves(int port) throws IOException {
-        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        InetAddress loopback = InetAddress.getLoopbackAddress();
         try (ServerSocket trial = new ServerSocket()) {
-            RESERVED.add(new DatagramSocket(address));
+            RESERVED.add(new DatagramSocket(port + PORTS, loopback));
             trial.setReuseAddress(false); // not every server can take a port whose connections linger
-            trial.bind(address);
+            trial.bind(new InetSocketAddress(loopback, port));
             return true;
         } catch (BindException e) {
             return false; // in use
