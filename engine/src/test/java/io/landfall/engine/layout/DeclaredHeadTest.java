@@ -7,6 +7,10 @@ import static io.landfall.engine.layout.Sales.ROWS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.header.DeclaredHead;
+import io.landfall.engine.layout.header.TextHead;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +21,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DeclaredHeadTest {
+    @ParameterizedTest
+    @ValueSource(strings = {",", ";"})
+    void keepsAHeaderWithMostNamesThoughAFullOneFollowsFarBelow(String delimiter) throws IOException {
+        String text = "Day,Shop,Pieces\n" + "2025-03-01,Old Town,3\n".repeat(50) + HEADER + BODY;
+
+        TextHead head = DeclaredHead.find(
+                () -> new ByteArrayInputStream(Reading.utf8(text.replace(",", delimiter))),
+                ASK,
+                new Decisions(Map.of(), Decisions.Asker.ASSUME));
+
+        assertThat(head.frame().firstLine()).isEqualTo(1);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -194,18 +194,13 @@ public final class ColumnNames {
 
     /** The header with the most names of columns; the first and lowest of equals. Empty if no row has any. */
     public Optional<Frame> findHeader(List<Row> head) {
-        return findHeader(head, 0);
-    }
-
-    /** The same among rows that are wide enough to beat a header with so many names. */
-    Optional<Frame> findHeader(List<Row> head, int toBeat) {
         Optional<Frame> best = Optional.empty();
         int most = 0;
         int end = head.size();
         int top = 0;
         int bottom = 0;
         for (int to = 1; to <= end && most < inFile.size(); to++) {
-            int tooNarrow = Math.max(toBeat, isUnsplit(head.get(to - 1)) ? 1 : 0);
+            int tooNarrow = isUnsplit(head.get(to - 1)) ? 1 : 0;
             for (int from = to - 1;
                     from >= Math.max(0, to - MAX_HEIGHT)
                             && Math.max(head.get(from).size(), head.get(to - 1).size()) > Math.max(most, tooNarrow);

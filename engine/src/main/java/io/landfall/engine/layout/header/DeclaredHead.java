@@ -160,7 +160,9 @@ public final class DeclaredHead {
         Deque<Syntax> candidates = new ArrayDeque<>(List.of(declared.syntax()));
         for (boolean isFirst = true; !candidates.isEmpty(); isFirst = false) {
             TextSource text = declared.with(candidates.pop());
-            Optional<Frame> frame = names.findHeader(Delimiters.head(text.grid(1)), most);
+            List<Row> head = Delimiters.head(text.grid(1));
+            int widest = head.stream().mapToInt(Row::size).max().orElse(0);
+            Optional<Frame> frame = widest > most ? names.findHeader(head) : Optional.empty();
             int count = frame.map(found -> names.count(found.names())).orElse(0);
             boolean isQuoted = frame.filter(found -> found.names().stream().allMatch(name -> name.startsWith("'")))
                     .isPresent();
