@@ -60,7 +60,7 @@ public final class FileLoad {
         return entries;
     }
 
-    /** A unit's entries do not change. Reading them all for each count would slow the system that is being timed. */
+    /** Only an erasure changes a unit's entries, and no run erases. Reading them all for each count would slow the system that is being timed. */
     private record ReadOnce(LedgerFiles files, Map<String, byte[]> known) implements LedgerFiles {
         @Override
         public List<String> names(String folder) throws IOException {
