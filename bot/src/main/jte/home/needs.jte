@@ -19,7 +19,8 @@
 @for(String sender : needs.late())
   !{List<LocalDate> periods = needs.table().get().grid().missing(sender); List<String> titles = periods.stream().map(period -> needs.table().get().title(period, texts)).toList();}
   <li class="late" data-key="late ${needs.dataset()} ${sender}">
-    <div>${place}<b><bdi>${sender}</bdi></b>: ${texts.get("overview.no-file", String.join(", ", titles))}<small>${texts.get("home.effect.missing")}</small></div>
+    <div>${place}<b><bdi>${sender}</bdi></b>: ${texts.get("overview.no-file", String.join(", ", titles))}<small>${texts.get("home.effect.missing")}
+      ${needs.uncounted(sender).map(file -> texts.get("home.effect.uncounted", file.file().name())).orElse("")}</small></div>
     <form class="remedies senders" data-send="${home}/excuse">
       <label class="button">${texts.get("overview.send")}<input type="file" data-put="/inbox/${needs.dataset()}" data-sender="${sender}" data-sent="${texts.get("upload.sent")}"></label>
       <input type="hidden" name="sender" value="${sender}">

@@ -77,6 +77,18 @@ class HomeTest {
     }
 
     @Test
+    void aMissingPeriodNamesTheFileOfItsSenderThatWaits() throws Exception {
+        LinkedOffices linked = new LinkedOffices(offices);
+        offices.store("a.csv", "Юг", "2026-01-10", 1, 100);
+        linked.asks("b.csv", "Юг", Question.Kind.DATE_ORDER, "1", "Which order?");
+        assertThat(words("/")).contains("North : no file").doesNotContain("They may be in");
+
+        linked.asks("c.csv", "North", Question.Kind.DECIMAL, "2", "Which sign?");
+
+        assertThat(words("/")).containsOnlyOnce("They may be in c.csv, which does not count yet.");
+    }
+
+    @Test
     void anotherLanguageLeadsBackToThePageButNeverToAnotherSite() throws Exception {
         assertThat(afterChoosingRussian("/files?q=%D1%8F&show=all#top")).isEqualTo("/files?q=%D1%8F&show=all#top");
         assertThat(afterChoosingRussian("/people/invite")).isEqualTo("/people");

@@ -52,6 +52,14 @@ public record Needs(
                 .toList();
     }
 
+    /** A listed file of a sender that waits or has failed. Its period is not known, so it may be the one that is missing. */
+    public Optional<FileView> uncounted(String sender) {
+        return files.stream()
+                .map(AboutFiles::file)
+                .filter(file -> file.sender().equals(sender) && !file.counts())
+                .findFirst();
+    }
+
     /** Whether it lists the proposal of a dataset. */
     boolean proposes(String name) {
         return dataset.equals(name)
