@@ -130,7 +130,12 @@ public final class ApplySql implements AutoCloseable {
                 Scope.of(contract, rest),
                 Optional.empty());
         try (SqlProcess process = new SqlProcess(CHECK_MEMORY, CHECK_TIME)) {
-            return process.run(folder, request);
+            SqlAnswer answer = process.run(folder, request);
+            return answer.mistakes().stream()
+                            .anyMatch(mistake -> mistake.message().code().equals("sql.timeout"))
+                    ? SqlAnswer.of(
+                            Mistake.general(Message.of("sql.check-timeout").with("seconds", CHECK_TIME.toSeconds())))
+                    : answer;
         }
     }
 
