@@ -203,6 +203,13 @@
         <directory>../docs</directory>
         <targetPath>io/landfall/bot/manual/docs</targetPath>
       </resource>
+      <resource>
+        <directory>..</directory>
+        <includes>
+          <include>.env.example</include>
+        </includes>
+        <targetPath>io/landfall/bot/manual</targetPath>
+      </resource>
     </resources>
     <plugins>
       <!-- The templates of the pages become Java. -->

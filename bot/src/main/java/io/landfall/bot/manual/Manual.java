@@ -14,6 +14,11 @@ import java.util.regex.Pattern;
 final class Manual {
     static final String ENGLISH = "en";
 
+    /** The path of {@link #SETTINGS_FILE}, which is beside {@code docs/}. */
+    static final String SETTINGS = "settings.txt";
+
+    static final String SETTINGS_FILE = ".env.example";
+
     /** No name of a folder has a dot, so no path leads out of the manual. */
     private static final Pattern PATH = Pattern.compile("[\\w/-]+(\\.[a-z]{2})?\\.[a-z]+");
 
@@ -23,7 +28,8 @@ final class Manual {
         if (!PATH.matcher(path).matches()) {
             return Optional.empty();
         }
-        try (InputStream content = Manual.class.getResourceAsStream("docs/" + path)) {
+        try (InputStream content =
+                Manual.class.getResourceAsStream(path.equals(SETTINGS) ? SETTINGS_FILE : "docs/" + path)) {
             return content == null ? Optional.empty() : Optional.of(content.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException("can't read " + path + " of the manual", e);

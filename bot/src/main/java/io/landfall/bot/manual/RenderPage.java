@@ -74,6 +74,9 @@ final class RenderPage extends AbstractVisitor {
             return Optional.empty();
         }
         String path = URI.create(page.name()).resolve(relative.group(1)).getPath();
+        if (path.equals("../" + Manual.SETTINGS_FILE)) {
+            return Optional.of(ManualPage.ROOT + Manual.SETTINGS);
+        }
         if (Manual.file(path).isEmpty()) {
             return Optional.empty();
         }

@@ -17,6 +17,7 @@ class ManualTest {
             ru | [x](recording.md) | <a href="/manual/start/recording?in=en">x</a>
             en | [x](#title) | <a href="#title">x</a>
             en | ![x](../pictures/page.png) | <img src="/manual/pictures/page.png" alt="x" />
+            en | [x](../../.env.example) | <a href="/manual/settings.txt">x</a>
             en | [*x*](../../README.md) y | <em>x</em> y
             en | [x](https://example.org/) | x
             en | ![x](none.png) | x
