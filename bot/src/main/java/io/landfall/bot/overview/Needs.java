@@ -5,6 +5,7 @@ import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.file.ShownState;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.ClosedPeriod;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.HeldChange;
 import io.landfall.contract.message.Message;
 import java.time.LocalDate;
@@ -52,11 +53,11 @@ public record Needs(
                 .toList();
     }
 
-    /** A listed file of a sender that waits or has failed. Its period is not known, so it may be the one that is missing. */
+    /** A listed file of a sender that waits or has failed. It may be the one that is missing. */
     public Optional<FileView> uncounted(String sender) {
         return files.stream()
                 .map(AboutFiles::file)
-                .filter(file -> file.sender().equals(sender) && !file.counts())
+                .filter(file -> file.sender().equals(sender) && file.is(FileStatus.WAITS, FileStatus.FAILED))
                 .findFirst();
     }
 
