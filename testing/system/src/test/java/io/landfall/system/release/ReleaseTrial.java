@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -84,11 +85,20 @@ abstract class ReleaseTrial {
                 .isEqualTo(withSavepoint ? Optional.of(savepoint) : Optional.empty());
     }
 
-    /** The collector does not run, so the upgrade is unfinished until this test writes its note. */
     @Test
     @Order(2)
     void publishesTheSameRowsBeforeAndAfterTheAdoption() throws Exception {
         WebHdfs hdfs = system.cluster().system().webHdfs();
+        if (!HistoryData.isIn(release)) {
+            checkAdoption(hdfs);
+        }
+        assertThat(UpgradeGate.unfinished(hdfs)).isEmpty();
+        checkRows();
+        assertThat(hdfs.list(HistoryLayout.FOLDER + "/" + Layout.PROBE)).isEmpty();
+    }
+
+    /** The collector does not run, so the upgrade is unfinished until this writes its note. */
+    private void checkAdoption(WebHdfs hdfs) throws Exception {
         eventually(() -> assertThat(UpgradeGate.unfinished(hdfs).orElse("")).endsWith(": collect"));
         assertThat(system.script().call("status").out()).contains("the upgrade is unfinished");
         checkRows();
@@ -119,8 +129,6 @@ abstract class ReleaseTrial {
                             .mapToLong(history.state()::rows)
                             .sum()));
         }
-        checkRows();
-        assertThat(hdfs.list(HistoryLayout.FOLDER + "/" + Layout.PROBE)).isEmpty();
     }
 
     private void checkRows() throws Exception {
@@ -227,6 +235,9 @@ abstract class ReleaseTrial {
         if (OfficeData.isIn(release)) {
             new OfficeData(system, release).check();
         }
+        if (HistoryData.isIn(release)) {
+            new HistoryData(system, release).check();
+        }
     }
 
     @Test
@@ -275,13 +286,18 @@ abstract class ReleaseTrial {
         assertThat(objects).hasSameSizeAs(recorded);
     }
 
-    private static boolean includes(JsonNode value, JsonNode recorded) {
+    static boolean includes(JsonNode value, JsonNode recorded) {
+        if (recorded.isArray()) {
+            return value.isArray()
+                    && value.size() == recorded.size()
+                    && IntStream.range(0, value.size()).allMatch(i -> includes(value.get(i), recorded.get(i)));
+        }
         return recorded.isObject()
                 ? recorded.propertyStream().allMatch(member -> includes(value.path(member.getKey()), member.getValue()))
                 : value.equals(recorded);
     }
 
-    private static JsonNode json(String text) {
+    static JsonNode json(String text) {
         return Json.read(text.getBytes(StandardCharsets.UTF_8), JsonNode.class);
     }
 

@@ -149,6 +149,12 @@ final class RestoredSystem implements AutoCloseable {
         return send(request(method, cluster.system().pageAddress().resolve(path), body));
     }
 
+    HttpResponse<String> api(String token, String method, String path, String body)
+            throws IOException, InterruptedException {
+        return send(request(method, cluster.system().pageAddress().resolve(path), body)
+                .header("Authorization", "Bearer " + token));
+    }
+
     void writeToBot(long user, String text) throws IOException, InterruptedException {
         String form = "user=" + user + "&text=" + URLEncoder.encode(text, StandardCharsets.UTF_8);
         HttpResponse<String> answer =

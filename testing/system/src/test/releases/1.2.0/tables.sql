@@ -1,0 +1,16 @@
+SELECT 'sales' AS _table, * FROM sales;
+SELECT 'stock' AS _table, * FROM stock;
+SELECT 'stock$same_key' AS _table, * FROM stock$same_key;
+SELECT 'wells' AS _table, * FROM wells;
+SELECT 'wells_sites' AS _table, * FROM wells_sites;
+SELECT 'weather' AS _table, * FROM weather;
+SELECT 'doors' AS _table, * FROM doors;
+SELECT 'orders' AS _table, * FROM orders;
+SELECT 'invoices' AS _table, * FROM invoices;
+SELECT 'pumps' AS _table, * FROM pumps;
+SELECT 'pumps_verdict' AS _table, * FROM pumps_verdict;
+SELECT 'pumps_limits' AS _table, * FROM pumps_limits;
+SELECT 'pumps_exceedances' AS _table, * FROM pumps_exceedances;
+SELECT 'rejects' AS _table, * FROM rejects;
+SELECT 'parameters' AS _table, * FROM parameters;
+SELECT 'files' AS _table, * FROM files WHERE dataset <> 'readings';
