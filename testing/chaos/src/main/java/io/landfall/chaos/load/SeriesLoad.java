@@ -62,7 +62,6 @@ public final class SeriesLoad {
     private final Deque<String> freeNames = new ArrayDeque<>();
     private final FutureTask<Void> task = new FutureTask<>(this::play);
     private volatile boolean ending;
-    private List<String> published = List.of();
     private int steps;
     private int rounds;
 
@@ -89,13 +88,14 @@ public final class SeriesLoad {
     }
 
     /** Waits for the last round after {@link #stop}, adds what is wrong, and returns a line about what was done. */
-    public String finish(Findings findings) throws InterruptedException {
+    public String finish(Findings findings) throws IOException, InterruptedException {
         try {
             task.get();
         } catch (ExecutionException e) {
             findings.deviation(DATASET + ", step " + steps + ": " + e.getCause());
         }
-        List<String> surplus = new ArrayList<>(published);
+        // The rows of a step that took too long may have come since.
+        List<String> surplus = new ArrayList<>(await("PostgreSQL", () -> Optional.of(published())));
         for (String row : expected()) {
             if (!surplus.remove(row)) {
                 findings.lost(DATASET + " lacks " + row);
@@ -187,17 +187,18 @@ public final class SeriesLoad {
     }
 
     private void awaitTable() throws IOException, InterruptedException {
-        await("the rows in PostgreSQL", () -> {
-            try (PublishedRows rows = PublishedRows.of(system.system().settings())) {
-                published = rows
-                        .texts(
-                                "SELECT concat_ws(' ', item, value, name) FROM landfall.exports JOIN landfall.files USING (_file)")
-                        .stream()
-                        .sorted()
-                        .toList();
-                return Optional.of(published).filter(expected()::equals);
-            }
-        });
+        await("the rows in PostgreSQL", () -> Optional.of(published()).filter(expected()::equals));
+    }
+
+    private List<String> published() throws IOException, SQLException {
+        try (PublishedRows rows = PublishedRows.of(system.system().settings())) {
+            return rows
+                    .texts(
+                            "SELECT concat_ws(' ', item, value, name) FROM landfall.exports JOIN landfall.files USING (_file)")
+                    .stream()
+                    .sorted()
+                    .toList();
+        }
     }
 
     private interface Attempt<T> {
