@@ -5,6 +5,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
@@ -75,6 +76,10 @@ public abstract class ChangesFixture extends PublishedRowsFixture {
     }
 
     protected final void commit(List<Version> versions, Change.Rows... rows) throws IOException {
+        commit(versions, List.of(), rows);
+    }
+
+    protected final void commit(List<Version> versions, List<Place> places, Change.Rows... rows) throws IOException {
         Change change = new Change(
                 state.number() + 1,
                 new Change.Cause(Change.Kind.ANSWER, "", SEALED, "", Message.NONE, 0),
@@ -85,7 +90,7 @@ public abstract class ChangesFixture extends PublishedRowsFixture {
                         .flatMap(version -> state.version(version.id()).stream())
                         .toList(),
                 List.of(rows),
-                List.of(),
+                places,
                 Effect.NONE);
         state.apply(change);
         for (String path : List.of(HistoryLayout.IN_FORCE, HistoryLayout.change("wells-north", change.number()))) {

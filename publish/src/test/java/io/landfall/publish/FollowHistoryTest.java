@@ -3,7 +3,9 @@ package io.landfall.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.publish.folder.FolderTarget;
@@ -226,5 +228,26 @@ class FollowHistoryTest extends ChangesFixture {
         commit(List.of(), end(first, 1, 2, 3));
         follow();
         assertThat(read(INDEX)).containsExactly("t");
+    }
+
+    @Test
+    void listsAReplacedFileWithTheGenerationThatWithdrewIt() throws Exception {
+        String listed = "SELECT generation, status FROM landfall.files";
+        Version old = store(file("a.csv", 1));
+        commit(List.of(old), placed(old, 1));
+        follow();
+        commit(List.of(as(old, Decision.Status.REPLACED)));
+        follow();
+        assertThat(read(listed)).containsExactly("1|withdrawn");
+
+        withdraw(file("a.csv", 2));
+        commit(List.of(), placed(old, 2));
+        follow();
+        assertThat(read(listed)).containsExactly("2|withdrawn");
+    }
+
+    private static List<Place> placed(Version version, int generation) {
+        FileRef file = file(version.name(), generation);
+        return List.of(new Place(file, file.key(), Place.Outcome.READ, version.id(), false));
     }
 }

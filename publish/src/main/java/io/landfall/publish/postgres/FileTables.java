@@ -187,18 +187,16 @@ final class FileTables {
                 senders);
     }
 
-    /** Lists those that are not listed yet. A newer generation without rows, such as a touched file, changes nothing. */
+    /** Lists the newest generation of each. That of a withdrawal can come after the change that ended the rows. */
     void listWithdrawn(List<Place> places, LocalParts parts) throws IOException, SQLException {
         Set<String> listed = new HashSet<>(queries.texts(
-                "SELECT CASE status WHEN 'withdrawn' THEN file_id ELSE " + KEY
-                        + " END FROM landfall.files WHERE dataset = ? AND file_id = ANY (?::text[])",
+                "SELECT " + KEY + " FROM landfall.files WHERE dataset = ? AND file_id = ANY (?::text[])",
                 dataset.name(),
                 places.stream().map(place -> place.file().fileId()).toArray(String[]::new)));
         List<LedgerEntry> entries = new ArrayList<>();
         for (Place place :
                 places.stream().sorted(Comparator.comparing(Place::unit)).toList()) {
-            if (!listed.contains(place.file().fileId())
-                    && !listed.contains(place.file().key())) {
+            if (!listed.contains(place.file().key())) {
                 parts.entry(place.unit(), place.file()).ifPresent(entries::add);
             }
         }
