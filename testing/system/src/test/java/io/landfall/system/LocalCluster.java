@@ -14,6 +14,7 @@ import io.landfall.local.system.LandfallSystem;
 import io.landfall.local.system.LocalInstallation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Carries out a command of the admin's command line. */
     public Said command(String... arguments) {
+        System.setIn(InputStream.nullInputStream()); // a command would wait forever for the input of the test runner
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(stream(out), stream(err), false, false);
