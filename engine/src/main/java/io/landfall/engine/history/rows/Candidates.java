@@ -92,7 +92,10 @@ final class Candidates {
     List<Version> of(Version version, Function<String, Optional<Version>> among) throws IOException {
         Bounds bounds = sought(version);
         Map<Version, Listed> open = wanted(unindexed.overlapping(bounds, Integer.MAX_VALUE), among);
-        open.keySet().removeIf(other -> by == By.VALUES && blocks.onlyMeet(version.stored(), other.stored()));
+        // Many files of one day all meet. They must enter the index, or each search would go through them again.
+        if (by == By.VALUES && open.size() <= FEW) {
+            open.keySet().removeIf(other -> blocks.onlyMeet(version.stored(), other.stored()));
+        }
         List<Version> found = new ArrayList<>();
         int overlapping = 0;
         for (Version other : blocks.byPart(open.keySet())) {
