@@ -75,6 +75,8 @@ class KeyedRowsTest extends PublishedRowsFixture {
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         publish(1, "{sameKey: " + kept.name().toLowerCase(Locale.ROOT) + "}");
+        change(random);
+        round(); // a dataset whose only file is withdrawn before this has no table
         for (int round = 0; round < 12; round++) {
             for (int changes = random.nextInt(3); changes >= 0; changes--) {
                 change(random);
