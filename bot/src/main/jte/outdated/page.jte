@@ -28,12 +28,13 @@
   @elseif(standing.changes().isEmpty())
     <p>${texts.get("outdated.current")}</p>
   @else
+    !{var changes = standing.distinctChanges();}
     <h2>${texts.get("outdated.why")}</h2>
     <ul>
-      @for(var change : standing.changes().stream().limit(maxFiles).toList())
+      @for(var change : changes.stream().limit(maxFiles).toList())
         <li><a href="/files/${change.key()}"><bdi>${change.name()}</bdi></a> ${texts.get("outdated." + change.kind(), change.replacedBy())}</li>
       @endfor
-      @if(standing.changes().size() > maxFiles)<li>${texts.get("outdated.more", standing.changes().size() - maxFiles)}</li>@endif
+      @if(changes.size() > maxFiles)<li>${texts.get("outdated.more", changes.size() - maxFiles)}</li>@endif
     </ul>
   @endif
   @if(successor.isEmpty())

@@ -119,6 +119,15 @@ class OutdatedReportsTest {
     }
 
     @Test
+    void namesAFileOnceThatWasCorrectedTwice() throws Exception {
+        report("r1", JANUARY, List.of(north, south), true, "Total 1");
+
+        changed(changed(north));
+
+        assertThat(changes("r1")).containsOnlyOnce("north.csv was corrected");
+    }
+
+    @Test
     void repeatsAReportAsOfItsChangeWithoutMakingItsSuccessor() throws Exception {
         report("r1", JANUARY, List.of(north, south), true, "Total 1");
         String number = Long.toString(history().state.number());

@@ -3,7 +3,9 @@ package io.landfall.bot.report;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.internal.total.Outdating;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,6 +25,13 @@ public record Standing(
     /** Whether it was asked for as of an earlier change. Nothing outdates such a report. */
     public boolean isCopy() {
         return again.find(Argument.CHANGE).isPresent();
+    }
+
+    /** Its changes, with only the last of those that read the same. */
+    public List<Outdating.Cause> distinctChanges() {
+        Map<List<?>, Outdating.Cause> last = new LinkedHashMap<>();
+        changes.forEach(change -> last.put(List.of(change.kind(), change.name(), change.replacedBy()), change));
+        return List.copyOf(last.values());
     }
 
     public boolean isOutdated() {
