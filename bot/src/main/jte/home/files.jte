@@ -17,7 +17,7 @@
     @if(file.state() == ShownState.PROPOSED)
       <small>${texts.get("home.effect.proposed")}</small>
     @elseif(!file.counts())
-      <small>${texts.get(decision.asked().isPresent() ? "home.effect.asking" : "version.not-counting")}</small>
+      <small>${texts.get(decision.asked().map(open -> open.isAcceptance() ? "version.held" : "home.effect.asking").orElse("version.not-counting"))}</small>
     @elseif(file.is(FileStatus.AMBER))
       <small>${texts.get("version.amber")}</small>
     @endif

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -70,13 +71,20 @@ public record TotalRemarks(
     }
 
     private Optional<Remark> waiting(Days days) {
-        return names(Stream.concat(
+        Set<String> waiting = Stream.concat(
                         files.waiting().stream()
                                 .filter(version -> concerns(version, days))
                                 .map(Version::name),
-                        files.asking().stream().map(FileRef::name)))
-                .map(names -> new Remark(
-                        Remark.Kind.WAITING, Message.of("totals.lacks-waiting").with("files", names)));
+                        files.asking().stream().map(FileRef::name))
+                .collect(Collectors.toSet());
+        return names(waiting.stream()).map(names -> {
+            boolean earlierCounts = files.counting().stream().map(Version::name).anyMatch(waiting::contains);
+            return new Remark(
+                    Remark.Kind.WAITING,
+                    earlierCounts
+                            ? Message.of("totals.lacks-waiting-version").with("files", names)
+                            : Message.of("totals.lacks-waiting").with("files", names));
+        });
     }
 
     /** April that was saved under March's name concerns March, too. */
