@@ -197,7 +197,7 @@ class OneTotalTest {
     void fitsEveryScreen() throws Exception {
         snapshots("per: {amount: [item]}");
         change(unusual(history.state.counting().get(2)));
-        offices.look();
+        assertThat(overview()).contains("in doubt");
         try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
             for (String language : Texts.LANGUAGES) {
                 browser.driver().get(offices.address(Offices.PAGE + "/overview"));
