@@ -88,13 +88,22 @@ public final class SeriesLoad {
     }
 
     /** Waits for the last round after {@link #stop}, adds what is wrong, and returns a line about what was done. */
-    public String finish(Findings findings) throws IOException, InterruptedException {
+    public String finish(Findings findings) throws InterruptedException {
         try {
             task.get();
         } catch (ExecutionException e) {
             findings.deviation(DATASET + ", step " + steps + ": " + e.getCause());
         }
-        // The rows of a step that took too long may have come since.
+        try {
+            checkRows(findings);
+        } catch (IOException e) {
+            findings.deviation(DATASET + " could not be read: " + e);
+        }
+        return "%d overlapping files, %d renames and %d undos meanwhile".formatted(2 * rounds, rounds, rounds);
+    }
+
+    /** Reads them again, since the rows of a step that took too long may have come since. */
+    private void checkRows(Findings findings) throws IOException, InterruptedException {
         List<String> surplus = new ArrayList<>(await("PostgreSQL", () -> Optional.of(published())));
         for (String row : expected()) {
             if (!surplus.remove(row)) {
@@ -102,7 +111,6 @@ public final class SeriesLoad {
             }
         }
         surplus.forEach(row -> findings.doubled(DATASET + " must not have " + row));
-        return "%d overlapping files, %d renames and %d undos meanwhile".formatted(2 * rounds, rounds, rounds);
     }
 
     private Void play() throws IOException, InterruptedException {
