@@ -55,14 +55,16 @@ class HistoryReportsTest {
     }
 
     @Test
-    void doesNotClaimToLackAFileWhoseEarlierVersionCounts() throws IOException {
+    void saysThatTheEarlierVersionOfAWaitingFileCounts() throws IOException {
         TestHistory history = new TestHistory(folder, TestHistory.contract(""));
         history.accept("a.csv", 1, "North", "2026-03-02T00:00", "'Tea', 21, 1");
         Version held = history.accept("a.csv", 2, "North", "2026-03-02T00:00", "'Tea', 300, 1");
         history.commit(held.with(Decision.first(held.id())), RowSet.NONE);
 
         assertThat(lines(job(history).run(all("table-totals"))))
-                .contains("Quantity|21", "Lacks the newest version of files that wait for an answer: a.csv.");
+                .contains(
+                        "Quantity|21",
+                        "Lacks files that wait for an answer: a.csv. Includes the earlier version of: a.csv.");
     }
 
     @Test

@@ -78,12 +78,14 @@ public record TotalRemarks(
                         files.asking().stream().map(FileRef::name))
                 .collect(Collectors.toSet());
         return names(waiting.stream()).map(names -> {
-            boolean earlierCounts = files.counting().stream().map(Version::name).anyMatch(waiting::contains);
-            return new Remark(
-                    Remark.Kind.WAITING,
-                    earlierCounts
-                            ? Message.of("totals.lacks-waiting-version").with("files", names)
-                            : Message.of("totals.lacks-waiting").with("files", names));
+            Message text = names(rules.taken(files.counting(), days).stream()
+                            .map(Version::name)
+                            .filter(waiting::contains))
+                    .map(earlier -> Message.of("totals.lacks-waiting-version")
+                            .with("files", names)
+                            .with("earlier", earlier))
+                    .orElseGet(() -> Message.of("totals.lacks-waiting").with("files", names));
+            return new Remark(Remark.Kind.WAITING, text);
         });
     }
 
