@@ -41,6 +41,7 @@ final class LandfallScript implements AutoCloseable {
                 .line(Needs.LOCAL_RUN)
                 .getSubcommands());
         launcherVerbs.remove("help"); // the script answers it
+        launcherVerbs.remove("export"); // the script adds its libraries
         try (Stream<Path> children = Files.list(home.root())) {
             for (Path child : children.toList()) {
                 if (!HIDDEN.contains(child.getFileName().toString())) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The longest upgrade and the most common one: from the oldest and the newest fixture, each with its savepoint. */
+/** Starts from the oldest and the newest fixture, each with its savepoint. */
 @ParameterizedClass
 @MethodSource("cases")
 class UpgradeIT extends ReleaseTrial {
