@@ -64,11 +64,12 @@ class UnusualFilesTest {
                     datasets.resolve(dataset + ".odcs.yaml"),
                     CONTRACT.formatted(dataset, dataset.replaceAll("-.*", "")));
         }
-        Path many = Files.createDirectories(folder.resolve("inbox/warn-many"));
+        Path many = Files.createDirectories(folder.resolve("prepared"));
         for (int file = 10; file < 20; file++) {
             Files.write(many.resolve(file + ".csv"), content("f" + file, 20, file == 15 || file == 16 ? 500 : 5));
         }
         job = RunningJob.start(folder, datasets, SETTLE, RANGE_BYTES);
+        job.dropAsOneUnit("warn-many", "", many);
         hdfs = Hdfs.connect(job.hdfs().root());
     }
 
