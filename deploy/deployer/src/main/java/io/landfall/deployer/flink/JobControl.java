@@ -27,6 +27,10 @@ public final class JobControl {
 
     private static final Duration TO_RUN = Duration.ofSeconds(90);
     private static final Duration TO_STOP = Duration.ofSeconds(30);
+
+    /** Flink itself waits up to 30 s for the threads of a source ({@code source.reader.close.timeout}). */
+    private static final Duration TO_CANCEL = Duration.ofSeconds(60);
+
     private static final Duration TO_WRITE = Duration.ofSeconds(90);
     private static final String METADATA = "_metadata";
 
@@ -176,7 +180,7 @@ public final class JobControl {
 
     /** Another job may have been started meanwhile, which goes on. */
     private void cancel(String id) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TO_STOP.toNanos();
+        long deadline = System.nanoTime() + TO_CANCEL.toNanos();
         if (!hasEnded(id)) {
             flink.cancel(id);
         }
