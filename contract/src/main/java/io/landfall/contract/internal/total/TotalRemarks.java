@@ -37,7 +37,7 @@ public record TotalRemarks(
         List<Version> taken = rules.taken(files.counting(), days);
         return Stream.of(
                         amber(days),
-                        waiting(days),
+                        waiting(days, taken),
                         rejected(taken),
                         lacking(taken),
                         otherContracts(days, columns),
@@ -70,7 +70,7 @@ public record TotalRemarks(
                         new Remark(Remark.Kind.AMBER, Message.of("totals.amber").with("files", names)));
     }
 
-    private Optional<Remark> waiting(Days days) {
+    private Optional<Remark> waiting(Days days, List<Version> taken) {
         Set<String> waiting = Stream.concat(
                         files.waiting().stream()
                                 .filter(version -> concerns(version, days))
@@ -78,9 +78,7 @@ public record TotalRemarks(
                         files.asking().stream().map(FileRef::name))
                 .collect(Collectors.toSet());
         return names(waiting.stream()).map(names -> {
-            Message text = names(rules.taken(files.counting(), days).stream()
-                            .map(Version::name)
-                            .filter(waiting::contains))
+            Message text = names(taken.stream().map(Version::name).filter(waiting::contains))
                     .map(earlier -> Message.of("totals.lacks-waiting-version")
                             .with("files", names)
                             .with("earlier", earlier))
