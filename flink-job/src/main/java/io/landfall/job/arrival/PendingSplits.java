@@ -1,9 +1,7 @@
 package io.landfall.job.arrival;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import io.landfall.job.blocking.Turns;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,22 +13,21 @@ import org.apache.flink.api.connector.source.SourceSplit;
 import org.apache.flink.api.connector.source.SplitEnumeratorContext;
 
 /**
- * Queues splits and idle readers, and assigns one to the other. Files with many splits alternate with other files, so
- * that a zip with thousands of files does not block later ones. Used only by the coordinator thread.
+ * Queues splits and idle readers, and assigns one to the other. Datasets take turns, and so do the files with many
+ * splits, so that neither a backlog nor a zip with thousands of files blocks later ones. Used only by the coordinator thread.
  */
 public final class PendingSplits<S extends SourceSplit> {
     /** Splits of files with few splits. */
     private static final int FEW = 16;
 
+    /** The queue of all files with many splits. No dataset has this name. */
+    private static final String MANY = "*";
+
     private final SplitEnumeratorContext<S> context;
     private final ToIntFunction<S> weigh;
     private final Function<S, String> file;
-    private final Deque<S> splits = new ArrayDeque<>();
-
-    /** Splits of files with many splits. */
-    private final Deque<S> many = new ArrayDeque<>();
-
-    private boolean turnOfMany;
+    private final Function<S, String> dataset;
+    private final Turns<S> splits = new Turns<>();
     private final Set<Integer> waitingReaders = new LinkedHashSet<>();
     private final int most;
 
@@ -42,25 +39,32 @@ public final class PendingSplits<S extends SourceSplit> {
     /**
      * Creates an empty queue.
      *
+     * @param dataset returns the dataset that a split belongs to
      * @param file returns the file that a split belongs to
      * @param most maximum number of splits that a reader has at once, so that it can continue without asking
      */
-    public PendingSplits(SplitEnumeratorContext<S> context, Function<S, String> file, int most) {
-        this(context, file, split -> 1, most);
+    public PendingSplits(
+            SplitEnumeratorContext<S> context, Function<S, String> dataset, Function<S, String> file, int most) {
+        this(context, dataset, file, split -> 1, most);
     }
 
     /**
-     * Creates an empty queue for splits with a weight.
+     * Creates an empty queue for splits with a weight, which keep their order.
      *
      * @param weigh weight of a split in {@link #weight}
      */
     PendingSplits(SplitEnumeratorContext<S> context, ToIntFunction<S> weigh) {
-        this(context, SourceSplit::splitId, weigh, 1);
+        this(context, split -> "", SourceSplit::splitId, weigh, 1);
     }
 
     private PendingSplits(
-            SplitEnumeratorContext<S> context, Function<S, String> file, ToIntFunction<S> weigh, int most) {
+            SplitEnumeratorContext<S> context,
+            Function<S, String> dataset,
+            Function<S, String> file,
+            ToIntFunction<S> weigh,
+            int most) {
         this.context = context;
+        this.dataset = dataset;
         this.file = file;
         this.weigh = weigh;
         this.most = most;
@@ -77,14 +81,14 @@ public final class PendingSplits<S extends SourceSplit> {
         Map<String, Integer> splitsOfFile = new HashMap<>();
         added.forEach(split -> splitsOfFile.merge(file.apply(split), 1, Integer::sum));
         for (S split : added) {
-            (splitsOfFile.getOrDefault(file.apply(split), 1) > FEW ? many : splits).add(split);
+            splits.add(splitsOfFile.getOrDefault(file.apply(split), 1) > FEW ? MANY : dataset.apply(split), split);
             weight += weigh.applyAsInt(split);
         }
     }
 
     /** Number of unassigned splits. */
     public int size() {
-        return splits.size() + many.size();
+        return splits.size();
     }
 
     /** Total weight of the unassigned splits. */
@@ -96,7 +100,7 @@ public final class PendingSplits<S extends SourceSplit> {
     public void addBack(List<S> returned, int subtask) {
         begin(subtask);
         for (int i = returned.size() - 1; i >= 0; i--) {
-            splits.addFirst(returned.get(i));
+            splits.addFirst(dataset.apply(returned.get(i)), returned.get(i));
             weight += weigh.applyAsInt(returned.get(i));
         }
         assign();
@@ -121,9 +125,7 @@ public final class PendingSplits<S extends SourceSplit> {
 
     /** The unassigned splits. */
     public List<S> snapshot() {
-        List<S> all = new ArrayList<>(splits);
-        all.addAll(many);
-        return all;
+        return splits.toList();
     }
 
     private void assign() {
@@ -143,8 +145,7 @@ public final class PendingSplits<S extends SourceSplit> {
     }
 
     private void assign(int reader) {
-        turnOfMany = splits.isEmpty() || (!turnOfMany && !many.isEmpty());
-        S next = (turnOfMany ? many : splits).removeFirst();
+        S next = splits.next();
         weight -= weigh.applyAsInt(next);
         given.merge(reader, 1, Integer::sum);
         context.assignSplit(next, reader);

@@ -3,8 +3,10 @@ package io.landfall.job.blocking;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobSettings;
 import java.util.Collection;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import org.apache.flink.api.common.functions.OpenContext;
+import org.apache.flink.api.java.functions.KeySelector;
 import org.apache.flink.streaming.api.functions.async.ResultFuture;
 import org.apache.flink.streaming.api.functions.async.RichAsyncFunction;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +17,21 @@ public final class BlockingAsyncFunction<I, O> extends RichAsyncFunction<I, O> {
 
     private final JobSettings settings;
     private final int threads;
+    private final KeySelector<I, String> queue;
     private final Opener<I, O> opener;
     private transient @Nullable BlockingWork blocking;
     private transient @Nullable ExecutorService executor;
+    private transient @Nullable Turns<Runnable> waiting;
     private transient @Nullable Work<I, O> work;
 
     /** Works with this many threads in each task. */
     public BlockingAsyncFunction(JobSettings settings, int threads, Opener<I, O> opener) {
+        this(settings, threads, element -> "", opener);
+    }
+
+    /** The same, with a queue for each key; the queues take turns. */
+    public BlockingAsyncFunction(JobSettings settings, int threads, KeySelector<I, String> queue, Opener<I, O> opener) {
+        this.queue = queue;
         this.settings = settings;
         this.threads = threads;
         this.opener = opener;
@@ -44,14 +54,20 @@ public final class BlockingAsyncFunction<I, O> extends RichAsyncFunction<I, O> {
     @Override
     public void open(OpenContext context) throws Exception {
         work = opener.open(Hdfs.connect(settings.hdfs()));
+        waiting = new Turns<>();
         blocking = new BlockingWork();
         executor = blocking.threads(threads);
     }
 
     @Override
     @SuppressWarnings("NullAway") // open() comes first
-    public void asyncInvoke(I element, ResultFuture<O> result) {
-        blocking.run(executor, () -> work.apply(element), result);
+    public void asyncInvoke(I element, ResultFuture<O> result) throws Exception {
+        String key = queue.getKey(element);
+        Executor inTurn = task -> {
+            waiting.add(key, task);
+            executor.execute(() -> waiting.next().run());
+        };
+        blocking.run(inTurn, () -> work.apply(element), result);
     }
 
     @Override

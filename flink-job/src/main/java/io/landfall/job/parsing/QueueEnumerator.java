@@ -89,7 +89,8 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     QueueEnumerator(SplitEnumeratorContext<RangeSplit> context, JobSettings settings, QueueState state) {
         this.context = context;
         this.settings = settings;
-        this.pending = new PendingSplits<>(context, RangeSplit::manifest, SPLITS_AHEAD);
+        this.pending =
+                new PendingSplits<>(context, split -> split.unit().dataset(), RangeSplit::manifest, SPLITS_AHEAD);
         this.pending.add(state.pending());
         this.metrics = new QueueMetrics(context.metricGroup(), Clock.systemUTC());
         this.taken = new HashSet<>(state.taken());

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 class PendingSplitsTest {
     private final FakeContext context = new FakeContext();
     private final PendingSplits<InboxSplit> pending = new PendingSplits<>(
-            context, split -> split.id().substring(0, split.id().indexOf('-')), 1);
+            context,
+            split -> split.id().startsWith("sales") ? "sales" : "runs",
+            split -> split.id().substring(0, split.id().indexOf('-')),
+            1);
 
     @Test
     void aFileInThousandsOfSplitsTakesTurnsWithWhatCameAfterIt() {
@@ -32,6 +35,19 @@ class PendingSplitsTest {
         assertThat(pending.size())
                 .isEqualTo(10_003 - 8)
                 .isEqualTo(pending.snapshot().size());
+    }
+
+    @Test
+    void aDatasetDoesNotWaitForTheBacklogOfAnother() {
+        IntStream.range(0, 100).forEach(run -> pending.add(splits("run" + run, 1)));
+        pending.add(splits("sales", 2));
+        context.register(0);
+
+        IntStream.range(0, 6).forEach(any -> pending.request(0));
+
+        assertThat(context.assigned)
+                .extracting(InboxSplit::id)
+                .containsExactly("run0-0", "sales-0", "run1-0", "sales-1", "run2-0", "run3-0");
     }
 
     @Test

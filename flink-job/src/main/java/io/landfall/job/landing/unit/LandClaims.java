@@ -15,13 +15,14 @@ public final class LandClaims {
 
     private LandClaims() {}
 
-    /** The stage's function for the graph. */
+    /** The stage's function for the graph. Datasets take turns. */
     public static AsyncFunction<Claim, StageEvent> land(JobSettings settings) {
-        return new BlockingAsyncFunction<>(settings, UNITS_AT_ONCE, hdfs -> {
-            LandUnit units = LandUnit.storingRows(settings, hdfs, Clock.systemUTC());
-            LandCorrection corrections = new LandCorrection(settings, hdfs, Clock.systemUTC(), units::land);
-            return claim -> isCorrection(claim) ? corrections.land(claim) : units.land(claim);
-        });
+        return new BlockingAsyncFunction<>(
+                settings, UNITS_AT_ONCE, (Claim claim) -> claim.unit().dataset(), hdfs -> {
+                    LandUnit units = LandUnit.storingRows(settings, hdfs, Clock.systemUTC());
+                    LandCorrection corrections = new LandCorrection(settings, hdfs, Clock.systemUTC(), units::land);
+                    return claim -> isCorrection(claim) ? corrections.land(claim) : units.land(claim);
+                });
     }
 
     /** Spreads the units of a dataset over the tasks. The same unit, and all generations of a single file, meet in one. */
