@@ -178,12 +178,13 @@ public final class CloudMount {
         }
     }
 
-    /** Removes what a killed rclone left, and makes the mount point and the link. */
+    /** Cleans up after a killed rclone, and makes the mount point and the link. */
     public void prepare() throws IOException, InterruptedException {
         if (remote().isEmpty()) {
             throw Refusal.wrongInput("there is nothing to mount; set " + Setting.REMOTE.variable());
         }
         unmount();
+        uploads().repair();
         Files.createDirectories(point());
         if (!Files.isSymbolicLink(var.resolve(LINK))) {
             Files.createSymbolicLink(var.resolve(LINK), var.relativize(point()).resolve("inbox/.."));

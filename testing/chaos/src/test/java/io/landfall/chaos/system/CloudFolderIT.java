@@ -82,6 +82,9 @@ class CloudFolderIT {
         assertThat(cloud.probe().answers()).as("without the cloud").isTrue();
         killMount();
         await("the failure of the probe", () -> !cloud.probe().answers());
+        leaveWithEmptyNote("written.txt", "whole");
+        leaveWithEmptyNote("downloaded.txt", "a".repeat(8_192) + "\0".repeat(100));
+        Files.writeString(run.outbox().resolve("downloaded.txt"), "a".repeat(8_292));
         run.cloud().start(system.table());
         new Launcher(system, terminal).up(MOUNT);
         new Shutdown(system, terminal).down(MOUNT);
@@ -90,6 +93,8 @@ class CloudFolderIT {
                 .isInstanceOf(IOException.class);
         cloud.removeLocalFiles();
         assertThat(run.outbox().resolve("отчёт.txt")).hasContent("x");
+        assertThat(run.outbox().resolve("written.txt")).hasContent("whole");
+        assertThat(run.outbox().resolve("downloaded.txt")).hasContent("a".repeat(8_292));
         assertThat(run.inbox().resolve(".landfall-inbox")).exists();
     }
 
@@ -169,6 +174,13 @@ class CloudFolderIT {
             assertThat(entry.file().generation()).isEqualTo(1);
             assertThat(entry.rows().stored()).isEqualTo(500_000);
         });
+    }
+
+    /** rclone empties a note before it writes it again, and may be killed in between. */
+    private void leaveWithEmptyNote(String name, String content) throws IOException {
+        Path cache = system.settings().cloud().uploads().cache();
+        Files.writeString(cache.resolve("vfs/cloud/landfall/outbox").resolve(name), content);
+        Files.createFile(cache.resolve("vfsMeta/cloud/landfall/outbox").resolve(name));
     }
 
     private void killMount() throws Exception {
