@@ -1,6 +1,7 @@
 package io.landfall.chaos.load;
 
 import io.landfall.chaos.oracle.ConstantReader;
+import io.landfall.chaos.oracle.KeptConnection;
 import io.landfall.chaos.oracle.PublishedRows;
 import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.contract.event.EventData;
@@ -118,7 +119,9 @@ public final class ChangesLoad implements Load {
     @Override
     public void feed(int part, int parts) throws IOException, InterruptedException, SQLException {
         if (readers.isEmpty()) {
-            readers.put("PostgreSQL", new ConstantReader(system.system().settings(), this::torn));
+            readers.put(
+                    "PostgreSQL",
+                    new ConstantReader(new KeptConnection(system.system().settings()), this::torn));
             readers.put("the ledger", new ConstantReader(this::tornInLedger));
         }
         int until = (int) ((long) changes * (part + 1) / parts);

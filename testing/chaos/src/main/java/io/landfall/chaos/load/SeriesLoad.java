@@ -2,8 +2,8 @@ package io.landfall.chaos.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.chaos.oracle.Findings;
+import io.landfall.chaos.oracle.KeptConnection;
 import io.landfall.chaos.oracle.PublishedEvents;
-import io.landfall.chaos.oracle.PublishedRows;
 import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.internal.history.HistoryLayout;
@@ -56,6 +56,7 @@ public final class SeriesLoad {
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(20);
 
     private final ChaosSystem system;
+    private final KeptConnection database;
     private final Duration timeout;
     private final Random random;
     private final List<Export> exports = new ArrayList<>();
@@ -71,6 +72,7 @@ public final class SeriesLoad {
     /** Writes the contract, so it is made before the system starts. */
     public SeriesLoad(ChaosSystem system, long seed, Duration timeout) throws IOException {
         this.system = system;
+        this.database = new KeptConnection(system.system().settings());
         this.timeout = timeout;
         this.random = new Random(seed);
         system.contract(DATASET, CONTRACT);
@@ -199,14 +201,9 @@ public final class SeriesLoad {
     }
 
     private List<String> published() throws IOException, SQLException {
-        try (PublishedRows rows = PublishedRows.of(system.system().settings())) {
-            return rows
-                    .texts(
-                            "SELECT concat_ws(' ', item, value, name) FROM landfall.exports JOIN landfall.files USING (_file)")
-                    .stream()
-                    .sorted()
-                    .toList();
-        }
+        String query =
+                "SELECT concat_ws(' ', item, value, name) FROM landfall.exports JOIN landfall.files USING (_file)";
+        return database.ask(rows -> rows.texts(query)).stream().sorted().toList();
     }
 
     private interface Attempt<T> {

@@ -1,6 +1,5 @@
 package io.landfall.chaos.oracle;
 
-import io.landfall.local.system.LocalSettings;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -22,23 +21,14 @@ public final class ConstantReader implements AutoCloseable {
         thread.start();
     }
 
-    /** Reads PostgreSQL. */
-    public ConstantReader(LocalSettings settings, Check check) {
-        this(() -> {
-            try (PublishedRows rows = PublishedRows.of(settings)) {
-                return check.torn(rows);
-            }
-        });
+    /** Reads PostgreSQL with a query that lists what is wrong. */
+    public ConstantReader(KeptConnection database, KeptConnection.Query torn) {
+        this(() -> database.ask(torn));
     }
 
     /** Lists what is wrong at one moment. */
     public interface Look {
         List<String> torn() throws SQLException, IOException;
-    }
-
-    /** Lists what is wrong in PostgreSQL at one moment. */
-    public interface Check {
-        List<String> torn(PublishedRows rows) throws SQLException;
     }
 
     /** How often it saw the tables. */

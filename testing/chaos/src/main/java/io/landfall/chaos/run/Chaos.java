@@ -6,6 +6,7 @@ import io.landfall.chaos.load.SeriesLoad;
 import io.landfall.chaos.oracle.ChaosOracle;
 import io.landfall.chaos.oracle.ConstantReader;
 import io.landfall.chaos.oracle.Findings;
+import io.landfall.chaos.oracle.KeptConnection;
 import io.landfall.chaos.oracle.PublishedEvents;
 import io.landfall.chaos.oracle.PublishedRows;
 import io.landfall.chaos.system.ChaosSystem;
@@ -167,7 +168,8 @@ public final class Chaos {
         Summary summary = new Summary(terminal, plan);
         Optional<ConstantReader> reader = order.bad().isPresent()
                 ? Optional.empty()
-                : Optional.of(new ConstantReader(system.system().settings(), rows -> rows.torn(PublishedRows.ALL)));
+                : Optional.of(new ConstantReader(
+                        new KeptConnection(system.system().settings()), rows -> rows.torn(PublishedRows.ALL)));
         RunRecord story = served.isPresent() ? served.get().play() : play(plan, system, progress, summary);
         series.ifPresent(SeriesLoad::stop);
         progress.print("checking every row and event");

@@ -18,7 +18,9 @@ final class ChaosRun {
     /** Savepoints of the run lie where the supervisor does not look for the newest state. */
     private static final String SAVEPOINTS = "chaos/savepoints";
 
-    private static final Duration GLANCE = Duration.ofMillis(100);
+    /** Each count of the sealed files lists the ledgers of all datasets, on the cores that the job needs. */
+    private static final Duration GLANCE = Duration.ofMillis(500);
+
     private static final Duration AMID_FILES = Duration.ofMillis(1_500);
 
     private final ChaosPlan plan;
