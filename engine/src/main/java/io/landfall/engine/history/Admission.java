@@ -37,7 +37,7 @@ final class Admission {
         this.deliveries = new Deliveries(rules, displacement, succession);
         this.repetitions = new Repetitions(rules, rows);
         this.overlaps = new Overlaps(rules, rows, displacement, succession);
-        this.doubts = new Doubts(rules, rows, displacement);
+        this.doubts = new Doubts(rules, rows, displacement, new Revival(rules, displacement, succession));
         this.closed = new ClosedRows(rules, rows);
         this.corrections = new LostCorrections(rules, rows);
         this.unpaired = new UnpairedRows(rules, rows);

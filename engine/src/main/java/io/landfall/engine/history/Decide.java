@@ -43,7 +43,7 @@ public final class Decide {
         this.succession = new Succession(rules, rows, displacement);
         this.admission = new Admission(rules, rows, displacement, succession);
         this.sightings = new Sightings(rules, displacement, admission);
-        this.interventions = new Interventions(displacement, admission);
+        this.interventions = new Interventions(displacement, admission, new Revival(rules, displacement, succession));
         this.closed = new ClosedRows(rules, rows);
         this.effects = new Effects(rules, rows);
     }

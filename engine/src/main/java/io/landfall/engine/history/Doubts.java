@@ -1,6 +1,7 @@
 package io.landfall.engine.history;
 
 import io.landfall.contract.internal.history.Closing;
+import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
@@ -14,7 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +33,14 @@ final class Doubts {
     private final Rules rules;
     private final VersionRows rows;
     private final Displacement displacement;
+    private final Revival revival;
     private final Effects effects;
     private final LostCorrections corrections;
     private final ClosedRows closed;
     private final UnpairedRows unpaired;
 
-    Doubts(Rules rules, VersionRows rows, Displacement displacement) {
+    Doubts(Rules rules, VersionRows rows, Displacement displacement, Revival revival) {
+        this.revival = revival;
         this.rules = rules;
         this.rows = rows;
         this.displacement = displacement;
@@ -260,6 +263,9 @@ final class Doubts {
             return fork;
         }
         fork.merge(open.trial());
+        List<Version> others = open.others().stream().map(fork::get).toList();
+        List<Version> earlierEdits = new ArrayList<>();
+        List<Version> kept = new ArrayList<>();
         for (Finding finding : open.findings()) {
             Version other = fork.get(finding.other().id());
             if (finding.topic() == Topic.CORRECTED) {
@@ -273,9 +279,19 @@ final class Doubts {
                                     .anyMatch(id -> open.trial().accepted(id).isPresent()))) {
                 // Beside a repetition, the answer is about that; a shorter edit still replaces the version before.
                 displacement.set(fork, other.id(), Status.REPLACED, open.id());
+            } else if (Revival.isEarlierEdit(other, others)) {
+                earlierEdits.add(other);
             } else {
-                keepBoth(fork, open.id(), other, answer);
+                kept.add(other);
             }
+        }
+        keepWindows(fork, kept);
+        for (Version other : kept) {
+            keepBoth(fork, open.id(), fork.get(other.id()), answer);
+        }
+        revival.revive(fork, earlierEdits);
+        for (Version other : others) {
+            revival.settleDelivery(fork, other);
         }
         if (answer == Answer.UPDATE) {
             for (String other : open.others()) {
@@ -288,19 +304,28 @@ final class Doubts {
         return fork;
     }
 
+    /** Edits of one file that come back together have moved on in time, so each updates the one before. */
+    private void keepWindows(Pending fork, List<Version> kept) throws IOException {
+        Map<String, Version> lastOfLine = new HashMap<>();
+        for (Version window : kept.stream()
+                .filter(version -> version.status() != Status.ACCEPTED)
+                .distinct()
+                .sorted(Comparator.comparing(Version::modified))
+                .toList()) {
+            Version before = lastOfLine.put(window.decision().line(), window);
+            if (before != null) {
+                Decision accepted = window.decision().to(Status.ACCEPTED, "");
+                displacement.put(fork, window.with(accepted.linked(window.id(), accepted.links())));
+                keepBoth(fork, window.id(), fork.get(before.id()), Answer.UPDATE);
+            }
+        }
+    }
+
     /** What an amber version has ended counts again. */
     private void leaveOut(Pending fork, Version version) throws IOException {
         displacement.set(fork, version.id(), Status.LEFT_OUT, "");
         if (version.status() == Status.ACCEPTED) {
-            Set<String> lines = new HashSet<>();
-            for (Version ended : fork.all(other -> other.decision().successor().equals(version.id())).stream()
-                    .sorted(Comparator.comparing(Version::modified).reversed())
-                    .toList()) {
-                // A version that was put back has ended several edits of its line.
-                if (lines.add(ended.decision().line()) || ended.status() != Status.EDITED) {
-                    displacement.set(fork, ended.id(), Status.ACCEPTED, "");
-                }
-            }
+            revival.revive(fork, fork.all(other -> other.decision().successor().equals(version.id())));
         }
     }
 

@@ -24,10 +24,12 @@ import java.util.stream.Stream;
 final class Interventions {
     private final Displacement displacement;
     private final Admission admission;
+    private final Revival revival;
 
-    Interventions(Displacement displacement, Admission admission) {
+    Interventions(Displacement displacement, Admission admission, Revival revival) {
         this.displacement = displacement;
         this.admission = admission;
+        this.revival = revival;
     }
 
     void replace(Pending pending, Version version, Version other) throws IOException, ImpossibleStepException {
@@ -61,15 +63,6 @@ final class Interventions {
             admission.replace(pending, version, ending);
             reopen(pending, version);
         }
-    }
-
-    private void accept(Pending pending, Version version) throws IOException {
-        displacement.put(
-                pending,
-                version.status() == Status.ACCEPTED
-                        ? version
-                        : version.with(version.decision().to(Status.ACCEPTED, "")));
-        reopen(pending, version);
     }
 
     private static void reopen(Pending pending, Version version) {
@@ -128,11 +121,12 @@ final class Interventions {
     }
 
     private void reviveOverwritten(Pending pending, List<Version> overwritten) throws IOException {
-        for (Version version : overwritten) {
-            if (pending.get(version.id()).status() == Status.OVERWRITTEN) {
-                accept(pending, version);
-            }
-        }
+        List<Version> still = overwritten.stream()
+                .map(version -> pending.get(version.id()))
+                .filter(version -> version.status() == Status.OVERWRITTEN)
+                .distinct()
+                .toList();
+        revival.revive(pending, still).forEach(version -> reopen(pending, version));
     }
 
     /** Once the old name of a renamed file is used again, the earlier edits that stay there are not of that name's file. */

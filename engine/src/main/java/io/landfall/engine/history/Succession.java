@@ -70,9 +70,7 @@ final class Succession {
                     Optional.of(Finding.of(
                             Topic.NAME_REUSED, before, had, rules.weight(), kept > 0 ? Answer.UPDATE : Answer.ADD)));
         }
-        if (now.flatMap(span -> earlier.filter(
-                        old -> span.first().isAfter(old.first()) && span.last().isAfter(old.last())))
-                .isPresent()) {
+        if (now.flatMap(span -> earlier.filter(old -> hasMovedOn(span, old))).isPresent()) {
             long behind = rows.within(
                             before,
                             new Span(
@@ -95,6 +93,10 @@ final class Succession {
                 isClearlyFewer(kept, had)
                         ? Optional.of(Finding.of(Topic.FEWER_ROWS, before, had - kept, rules.weight(), Answer.REPLACE))
                         : Optional.empty());
+    }
+
+    static boolean hasMovedOn(Span now, Span before) {
+        return now.first().isAfter(before.first()) && now.last().isAfter(before.last());
     }
 
     static boolean isClearlyFewer(long rows, long before) {

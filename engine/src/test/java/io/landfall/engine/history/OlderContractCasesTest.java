@@ -2,12 +2,19 @@ package io.landfall.engine.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.reading.Question;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cases of contracts without a series that the random histories don't reach. */
 class OlderContractCasesTest {
@@ -53,6 +60,77 @@ class OlderContractCasesTest {
         data.delete("sales.csv");
         data.withdraw("april.csv");
         assertThat(data.counting()).containsExactly("2026-03-01,1");
+    }
+
+    @Test
+    void bringsBackNoEditWhoseCorrectionWasReplaced(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask", "delivery: [day]");
+        data.put("a.csv", "2026-03-01,1", "2026-03-01,2", "2026-03-01,3");
+        data.put("a.csv", "2026-03-01,1", "2026-03-01,2");
+        data.put("b.csv", "2026-03-01,1");
+        data.withdraw("b.csv");
+        assertThat(data.counting()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void bringsBackOnlyTheLastOfSeveralShorterEdits(boolean isReturned, @TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        data.put("a.csv", "2026-03-01,1", "2026-03-01,2", "2026-03-01,3");
+        String second = data.put("a.csv", "2026-03-01,1", "2026-03-01,2");
+        String third = data.put("a.csv", "2026-03-01,1");
+        if (isReturned) {
+            data.commit(new Step.Return(third, new Decision.Returned(Instant.EPOCH, "too short")));
+        } else {
+            data.answer(third, Answer.REFUSE);
+        }
+        assertThat(data.counting()).containsExactly("2026-03-01,1", "2026-03-01,2");
+        assertThat(data.status(second)).isEqualTo(FileStatus.AMBER);
+
+        data.answer(second, Answer.REFUSE);
+        assertThat(data.counting()).containsExactly("2026-03-01,1", "2026-03-01,2", "2026-03-01,3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"return", "REFUSE", "ADD"})
+    void bringsBackNoDeliveryThatHasComeAgain(String how, @TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask", "delivery: [day]");
+        data.put("sales.csv", "2026-03-01,1");
+        String april = data.put("sales.csv", "2026-04-01,2");
+        data.put("march.csv", "2026-03-01,5");
+        data.commit(new Step.Review(april, Map.of()));
+        if (how.equals("return")) {
+            data.commit(new Step.Return(april, new Decision.Returned(Instant.EPOCH, "wrong")));
+        } else {
+            data.answer(april, Answer.valueOf(how));
+        }
+        assertThat(data.counting()).filteredOn(row -> row.startsWith("2026-03")).containsExactly("2026-03-01,5");
+    }
+
+    @Test
+    void keepsOnlyTheLastEditOfAMonthBesideTheNext(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        data.put("sales.csv", "2026-03-01,1", "2026-03-01,2");
+        String march = data.put("sales.csv", "2026-03-01,5");
+        String april = data.put("sales.csv", "2026-04-01,7");
+        data.answer(april, data.advice(april));
+        assertThat(data.counting()).containsExactly("2026-03-01,5", "2026-04-01,7");
+        assertThat(data.status(march)).isEqualTo(FileStatus.AMBER);
+    }
+
+    @Test
+    void keepsEachDayOfAWindowThatMovedOnSeveralTimes(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        List<String> days = IntStream.rangeClosed(1, 9)
+                .mapToObj(day -> "2026-03-0" + day + "," + day)
+                .toList();
+        for (int first = 0; first < 5; first++) {
+            data.put("days.csv", days.subList(first, first + 5).toArray(String[]::new));
+        }
+        String amber = data.state.doubted().iterator().next().id();
+        data.answer(amber, data.advice(amber));
+        assertThat(data.counting()).isEqualTo(days);
+        assertThat(data.state.doubted()).isEmpty();
     }
 
     @Test
