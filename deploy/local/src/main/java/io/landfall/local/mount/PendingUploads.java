@@ -3,8 +3,8 @@ package io.landfall.local.mount;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.json.Json;
+import io.landfall.local.process.Program;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,13 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** Files in rclone's cache that are not in the cloud yet. rclone uploads them even after it was killed. */
 public record PendingUploads(Path cache) {
-    private static final int BLOCK_BYTES = 4_096;
 
     /** Their paths, each beginning with the remote's name. */
     public Set<String> list() throws IOException {
@@ -56,11 +54,11 @@ public record PendingUploads(Path cache) {
      * Writes the notes anew that rclone was rewriting when it was killed: it deletes a file whose note it can't read. Call it only while
      * rclone does not run.
      */
-    void repair() throws IOException {
+    void repair() throws IOException, InterruptedException {
         for (String name : list()) {
             Path note = cache.resolve("vfsMeta").resolve(name);
             Path file = cache.resolve("vfs").resolve(name);
-            if (Files.size(note) == 0 && Files.isRegularFile(file) && !mayHaveHoles(file)) {
+            if (Files.size(note) == 0 && Files.isRegularFile(file) && !isSparse(file)) {
                 long size = Files.size(file);
                 ObjectNode repaired = Json.mapper()
                         .createObjectNode()
@@ -73,18 +71,14 @@ public record PendingUploads(Path cache) {
         }
     }
 
-    /** The cache may also have a part of a download, with zeros for the rest. That must not replace the file in the cloud. */
-    private static boolean mayHaveHoles(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] block = in.readNBytes(BLOCK_BYTES);
-            do {
-                if (Arrays.equals(block, new byte[block.length])) {
-                    return true;
-                }
-                block = in.readNBytes(BLOCK_BYTES);
-            } while (block.length > 0);
-            return false;
-        }
+    /** The cache may also have a part of a download, as a sparse file. That must not replace the file in the cloud. */
+    private static boolean isSparse(Path file) throws IOException, InterruptedException {
+        String[] blocks = Program.find("stat")
+                .orElseThrow(() -> new IOException("there is no stat; install coreutils"))
+                .run("-c", "%b %B", file.toString())
+                .get(0)
+                .split(" ", -1);
+        return Long.parseLong(blocks[0]) * Long.parseLong(blocks[1]) < Files.size(file);
     }
 
     /** Waits until there are none, or the time is over. Returns how many are left. */

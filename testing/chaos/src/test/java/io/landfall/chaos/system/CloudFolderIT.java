@@ -22,6 +22,7 @@ import io.landfall.local.system.LocalInstallation;
 import io.landfall.local.system.Shutdown;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,9 +83,9 @@ class CloudFolderIT {
         assertThat(cloud.probe().answers()).as("without the cloud").isTrue();
         killMount();
         await("the failure of the probe", () -> !cloud.probe().answers());
-        leaveWithEmptyNote("written.txt", "whole");
-        leaveWithEmptyNote("downloaded.txt", "a".repeat(8_192) + "\0".repeat(100));
-        Files.writeString(run.outbox().resolve("downloaded.txt"), "a".repeat(8_292));
+        leaveWithEmptyNote("written.txt", "whole", 5);
+        leaveWithEmptyNote("downloaded.txt", "a".repeat(8_192), 100_000);
+        Files.writeString(run.outbox().resolve("downloaded.txt"), "a".repeat(100_000));
         run.cloud().start(system.table());
         new Launcher(system, terminal).up(MOUNT);
         new Shutdown(system, terminal).down(MOUNT);
@@ -94,7 +95,7 @@ class CloudFolderIT {
         cloud.removeLocalFiles();
         assertThat(run.outbox().resolve("отчёт.txt")).hasContent("x");
         assertThat(run.outbox().resolve("written.txt")).hasContent("whole");
-        assertThat(run.outbox().resolve("downloaded.txt")).hasContent("a".repeat(8_292));
+        assertThat(run.outbox().resolve("downloaded.txt")).hasContent("a".repeat(100_000));
         assertThat(run.inbox().resolve(".landfall-inbox")).exists();
     }
 
@@ -177,9 +178,12 @@ class CloudFolderIT {
     }
 
     /** rclone empties a note before it writes it again, and may be killed in between. */
-    private void leaveWithEmptyNote(String name, String content) throws IOException {
+    private void leaveWithEmptyNote(String name, String content, long size) throws IOException {
         Path cache = system.settings().cloud().uploads().cache();
-        Files.writeString(cache.resolve("vfs/cloud/landfall/outbox").resolve(name), content);
+        Path file = Files.writeString(cache.resolve("vfs/cloud/landfall/outbox").resolve(name), content);
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(size);
+        }
         Files.createFile(cache.resolve("vfsMeta/cloud/landfall/outbox").resolve(name));
     }
 
