@@ -20,7 +20,7 @@ public final class PendingSplits<S extends SourceSplit> {
     /** Splits of files with few splits. */
     private static final int FEW = 16;
 
-    /** The queue of all files with many splits. No dataset has this name. */
+    /** Marks a dataset's second queue, which has its files with many splits. */
     private static final String MANY = "*";
 
     private final SplitEnumeratorContext<S> context;
@@ -81,7 +81,8 @@ public final class PendingSplits<S extends SourceSplit> {
         Map<String, Integer> splitsOfFile = new HashMap<>();
         added.forEach(split -> splitsOfFile.merge(file.apply(split), 1, Integer::sum));
         for (S split : added) {
-            splits.add(splitsOfFile.getOrDefault(file.apply(split), 1) > FEW ? MANY : dataset.apply(split), split);
+            boolean isOfMany = splitsOfFile.getOrDefault(file.apply(split), 1) > FEW;
+            splits.add(dataset.apply(split) + (isOfMany ? MANY : ""), split);
             weight += weigh.applyAsInt(split);
         }
     }
