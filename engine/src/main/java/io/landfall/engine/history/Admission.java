@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -163,7 +164,7 @@ final class Admission {
         Pending trial = pending.fork();
         List<Finding> found = new ArrayList<>(succession.succeed(trial, pending.get(id)));
         displacement.set(trial, id, Status.ACCEPTED, "");
-        found.addAll(deliveries.replace(trial, trial.get(id)));
+        found.addAll(deliveries.replace(trial, trial.get(id), Set.of()));
         if (trial.accepted(id).isEmpty()) {
             // A later file of its delivery counts instead, and takes over the doubt about what this one has
             // overwritten.
@@ -403,7 +404,7 @@ final class Admission {
                 return false;
             }
         }
-        List<Finding> losses = new ArrayList<>(deliveries.replace(trial, version));
+        List<Finding> losses = new ArrayList<>(deliveries.replace(trial, version, Set.of()));
         if (!old.facts().equals(version.facts())) {
             losses.addAll(overlaps.inTime(trial, version, pending::counts));
         }

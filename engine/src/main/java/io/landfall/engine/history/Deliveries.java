@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -35,9 +36,9 @@ final class Deliveries {
     }
 
     /** Ends the other versions of an accepted version's delivery, or the version itself if one of them is later. */
-    List<Finding> replace(Pending pending, Version version) throws IOException {
+    List<Finding> replace(Pending pending, Version version, Set<String> spared) throws IOException {
         List<Version> same = related(pending, version).stream()
-                .filter(other -> isSame(version, other))
+                .filter(other -> isSame(version, other) && !spared.contains(other.id()))
                 .toList();
         Optional<Version> later =
                 same.stream().filter(other -> rules.isLater(other, version)).max(rules.order());

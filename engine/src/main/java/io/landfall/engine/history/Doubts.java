@@ -279,7 +279,7 @@ final class Doubts {
                                     .anyMatch(id -> open.trial().accepted(id).isPresent()))) {
                 // Beside a repetition, the answer is about that; a shorter edit still replaces the version before.
                 displacement.set(fork, other.id(), Status.REPLACED, open.id());
-            } else if (Revival.isEarlierEdit(other, others)) {
+            } else if (Revival.laterEdit(other, others).isPresent()) {
                 earlierEdits.add(other);
             } else {
                 kept.add(other);
@@ -289,9 +289,15 @@ final class Doubts {
         for (Version other : kept) {
             keepBoth(fork, open.id(), fork.get(other.id()), answer);
         }
-        revival.revive(fork, earlierEdits);
-        for (Version other : others) {
-            revival.settleDelivery(fork, other);
+        for (Version other : kept) {
+            revival.settleDelivery(fork, other, kept);
+        }
+        earlierEdits.sort(Revival.ORDER.reversed());
+        for (Version earlier : earlierEdits) {
+            revival.leaveBehind(
+                    fork,
+                    fork.get(Revival.laterEdit(earlier, others).orElseThrow().id()),
+                    earlier);
         }
         if (answer == Answer.UPDATE) {
             for (String other : open.others()) {
@@ -310,7 +316,7 @@ final class Doubts {
         for (Version window : kept.stream()
                 .filter(version -> version.status() != Status.ACCEPTED)
                 .distinct()
-                .sorted(Comparator.comparing(Version::modified))
+                .sorted(Revival.ORDER)
                 .toList()) {
             Version before = lastOfLine.put(window.decision().line(), window);
             if (before != null) {

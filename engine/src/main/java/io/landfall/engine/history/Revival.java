@@ -1,15 +1,21 @@
 package io.landfall.engine.history;
 
+import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Version;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Lets versions count again when the amber one that ended them goes, or is kept beside them. */
 final class Revival {
+    /** Of the edits of one file. */
+    static final Comparator<Version> ORDER = Comparator.comparing(Version::modified)
+            .thenComparingLong(version -> version.stored().file().generation());
+
     private final Displacement displacement;
     private final Succession succession;
     private final Deliveries deliveries;
@@ -27,19 +33,16 @@ final class Revival {
      * @return those that count now
      */
     List<Version> revive(Pending pending, List<Version> ended) throws IOException {
-        List<Version> lastFirst = new ArrayList<>(ended);
-        lastFirst.sort(Comparator.comparing(Version::modified).reversed());
-        for (Version version : lastFirst) {
+        for (Version version : ended.stream().sorted(ORDER.reversed()).toList()) {
             boolean isOverwritten = version.status() == Status.OVERWRITTEN;
-            Optional<Version> edit =
-                    edits(pending, version, Status.ACCEPTED).stream().findFirst();
-            if (edit.isPresent()) {
-                if (isOverwritten) {
-                    doubt(pending, edit.get(), version);
-                }
-            } else if (!isOverwritten || !hasReplacedEdit(pending, version)) {
+            Optional<Version> edit = edits(pending, version, Status.ACCEPTED).stream()
+                    .findFirst()
+                    .or(() -> isOverwritten ? replacedEdit(pending, version) : Optional.empty());
+            if (edit.isEmpty()) {
                 displacement.set(pending, version.id(), Status.ACCEPTED, "");
-                settleDelivery(pending, version);
+                settleDelivery(pending, version, List.of());
+            } else if (isOverwritten) {
+                leaveBehind(pending, edit.get(), version);
             }
         }
         return ended.stream()
@@ -47,23 +50,30 @@ final class Revival {
                 .toList();
     }
 
-    /** If a version was overwritten and counts again, only the latest file of its delivery stays. */
-    void settleDelivery(Pending pending, Version before) throws IOException {
+    /**
+     * If a version was overwritten and counts again, only the latest file of its delivery stays.
+     *
+     * @param together what comes back with it, as it was before; its own edits among these stay too
+     */
+    void settleDelivery(Pending pending, Version before, List<Version> together) throws IOException {
         if (before.status() == Status.OVERWRITTEN
                 && pending.accepted(before.id()).isPresent()) {
-            Doubts.note(pending, before.id(), deliveries.replace(pending, pending.get(before.id())));
+            Set<String> spared = together.stream()
+                    .filter(other -> areOneFile(other, before))
+                    .map(Version::id)
+                    .collect(Collectors.toSet());
+            Doubts.note(pending, before.id(), deliveries.replace(pending, pending.get(before.id()), spared));
         }
     }
 
-    /** Whether it is overwritten, and one of the others is a later edit of it for the same time. */
-    static boolean isEarlierEdit(Version version, List<Version> others) {
-        return version.status() == Status.OVERWRITTEN
-                && others.stream()
-                        .anyMatch(other -> other.decision()
-                                        .line()
-                                        .equals(version.decision().line())
-                                && other.modified().isAfter(version.modified())
-                                && !hasMovedOn(other, version));
+    /** The last of the others that is a later edit of an overwritten version, for the same time. */
+    static Optional<Version> laterEdit(Version version, List<Version> others) {
+        return others.stream()
+                .filter(other -> version.status() == Status.OVERWRITTEN
+                        && areOneFile(other, version)
+                        && ORDER.compare(other, version) > 0
+                        && !hasMovedOn(other, version))
+                .max(ORDER);
     }
 
     private static boolean hasMovedOn(Version later, Version earlier) {
@@ -73,25 +83,35 @@ final class Revival {
                 .isPresent();
     }
 
-    private void doubt(Pending pending, Version edit, Version lost) throws IOException {
-        pending.put(lost.with(lost.decision().to(Status.OVERWRITTEN, edit.id())));
-        Doubts.note(
-                pending,
-                edit.id(),
-                succession.relate(edit, lost).loss().stream().toList());
+    /** A version stays overwritten by an edit. What counts for that edit is doubted if it lacks the version's rows. */
+    void leaveBehind(Pending pending, Version edit, Version lost) throws IOException {
+        Optional<Version> counting = Interventions.inPlaceOf(pending, edit);
+        if (counting.isPresent()) {
+            String id = counting.get().id();
+            Decision overwritten = lost.decision().to(Status.OVERWRITTEN, id);
+            pending.put(lost.with(overwritten.linked(edit.decision().line(), overwritten.links())));
+            Doubts.note(
+                    pending,
+                    id,
+                    succession.relate(counting.get(), lost).loss().stream().toList());
+        }
     }
 
-    /** Whether another file has replaced a later edit of it. */
-    private static boolean hasReplacedEdit(Pending pending, Version version) {
+    /** A later edit of it that another file has replaced. */
+    private static Optional<Version> replacedEdit(Pending pending, Version version) {
         return edits(pending, version, Status.REPLACED).stream()
-                .filter(edit -> !edit.modified().isBefore(version.modified()))
-                .flatMap(edit -> pending.find(edit.decision().successor()).stream())
-                .anyMatch(next ->
-                        !next.decision().line().equals(version.decision().line()));
+                .filter(edit -> ORDER.compare(edit, version) > 0)
+                .filter(edit -> pending.find(edit.decision().successor())
+                        .filter(next -> !areOneFile(next, version))
+                        .isPresent())
+                .max(ORDER);
     }
 
     private static List<Version> edits(Pending pending, Version version, Status status) {
-        return pending.all(other -> other.status() == status
-                && other.decision().line().equals(version.decision().line()));
+        return pending.all(other -> other.status() == status && areOneFile(other, version));
+    }
+
+    private static boolean areOneFile(Version one, Version other) {
+        return one.decision().line().equals(other.decision().line());
     }
 }

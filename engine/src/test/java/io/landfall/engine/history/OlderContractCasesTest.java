@@ -119,17 +119,48 @@ class OlderContractCasesTest {
     }
 
     @Test
-    void keepsEachDayOfAWindowThatMovedOnSeveralTimes(@TempDir Path root) throws Exception {
+    void doubtsTheWindowThatLacksRowsOfItsEarlierEdit(@TempDir Path root) throws Exception {
         SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
-        List<String> days = IntStream.rangeClosed(1, 9)
-                .mapToObj(day -> "2026-03-0" + day + "," + day)
-                .toList();
-        for (int first = 0; first < 5; first++) {
-            data.put("days.csv", days.subList(first, first + 5).toArray(String[]::new));
+        data.put("days.csv", days(1, 20));
+        data.put("days.csv", days(3, 22));
+        String shorter = data.put("days.csv", days(3, 22, 5, 6, 21));
+        data.answer(data.put("days.csv", days(4, 23, 5, 6, 21)), Answer.UPDATE);
+        assertThat(data.counting()).containsExactly(days(1, 23, 21));
+        assertThat(data.status(shorter)).isEqualTo(FileStatus.AMBER);
+    }
+
+    private static String[] days(int first, int last, Integer... missing) {
+        return IntStream.rangeClosed(first, last)
+                .filter(day -> !List.of(missing).contains(day))
+                .mapToObj(day -> "2026-03-%02d,%d".formatted(day, day))
+                .toArray(String[]::new);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"REFUSE", "ADD"})
+    void passesTheDoubtAboutAnEditToTheDeliveryThatCameAgain(Answer answer, @TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask", "delivery: [day]");
+        data.put("sales.csv", "2026-03-01,1", "2026-03-01,2", "2026-03-01,3");
+        data.clock = data.clock.minusSeconds(60);
+        data.put("sales.csv", "2026-03-01,1", "2026-03-01,2");
+        String april = data.put("sales.csv", "2026-04-01,7");
+        String march = data.put("march.csv", "2026-03-01,5", "2026-03-01,6");
+        data.commit(new Step.Review(april, Map.of()));
+        data.answer(april, answer);
+        assertThat(data.counting()).startsWith("2026-03-01,5", "2026-03-01,6");
+        assertThat(data.status(march)).isEqualTo(FileStatus.AMBER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reading: ask", "delivery: [day]"})
+    void keepsEachDayOfAWindowThatMovedOnSeveralTimes(String property, @TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", property);
+        for (int first = 1; first <= 5; first++) {
+            data.put("days.csv", days(first, first + 4));
         }
         String amber = data.state.doubted().iterator().next().id();
         data.answer(amber, data.advice(amber));
-        assertThat(data.counting()).isEqualTo(days);
+        assertThat(data.counting()).containsExactly(days(1, 9));
         assertThat(data.state.doubted()).isEmpty();
     }
 
