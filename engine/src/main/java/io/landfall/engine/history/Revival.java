@@ -111,7 +111,7 @@ final class Revival {
         return pending.all(other -> other.status() == status && areOneFile(other, version));
     }
 
-    private static boolean areOneFile(Version one, Version other) {
-        return one.decision().line().equals(other.decision().line());
+    private static boolean areOneFile(Version first, Version second) {
+        return first.decision().line().equals(second.decision().line());
     }
 }
