@@ -10,12 +10,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ConstantReader implements AutoCloseable {
     private static final long PAUSE_MILLIS = 100;
 
+    /** Counting all rows without a rest would take a core from the system whose recovery is timed. */
+    private static final int REST_OF_DATABASE = 4;
+
     private final Look look;
+    private final int rest;
     private final Thread thread = new Thread(this::look, "constant reader");
     private final AtomicInteger looks = new AtomicInteger();
     private volatile List<String> torn = List.of();
 
     public ConstantReader(Look look) {
+        this(look, 0);
+    }
+
+    /** Pauses for at least {@code rest} times as long as a look took. */
+    private ConstantReader(Look look, int rest) {
+        this.rest = rest;
         this.look = look;
         thread.setDaemon(true);
         thread.start();
@@ -23,7 +33,7 @@ public final class ConstantReader implements AutoCloseable {
 
     /** Reads PostgreSQL with a query that lists what is wrong. */
     public ConstantReader(KeptConnection database, KeptConnection.Query torn) {
-        this(() -> database.ask(torn));
+        this(() -> database.ask(torn), REST_OF_DATABASE);
     }
 
     /** Lists what is wrong at one moment. */
@@ -45,9 +55,11 @@ public final class ConstantReader implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 while (torn.isEmpty()) {
+                    long began = System.nanoTime();
                     torn = look.torn();
                     looks.incrementAndGet();
-                    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                    TimeUnit.MILLISECONDS.sleep(
+                            Math.max(PAUSE_MILLIS, rest * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began)));
                 }
                 return;
             } catch (SQLException | IOException e) {

@@ -66,14 +66,12 @@ public final class PublishedRows implements AutoCloseable {
                 "SELECT quote_ident(name) FROM landfall.tables WHERE dataset LIKE '" + datasets + "' ORDER BY name");
         return tables.isEmpty()
                 ? List.of()
-                : texts(tables.stream()
-                        .map(table ->
-                                "SELECT f.name || ' has ' || f.rows || ' rows, and ' || count(t._file) || ' are in the table'"
-                                        + " FROM landfall.files f JOIN landfall.tables s USING (dataset) LEFT JOIN landfall."
-                                        + table
-                                        + " t USING (_file) WHERE quote_ident(s.name) = '" + table
-                                        + "' GROUP BY f._file, f.name, f.rows HAVING f.rows <> count(t._file)")
-                        .collect(Collectors.joining(" UNION ALL ")));
+                : texts(tables.stream().map(table -> """
+                                SELECT f.name || ' has ' || f.rows || ' rows, and ' || coalesce(t.n, 0) || ' are in the table'
+                                FROM landfall.files f JOIN landfall.tables s USING (dataset)
+                                LEFT JOIN (SELECT _file, count(*) AS n FROM landfall.%1$s GROUP BY _file) t USING (_file)
+                                WHERE quote_ident(s.name) = '%1$s' AND f.rows <> coalesce(t.n, 0)
+                                """.formatted(table)).collect(Collectors.joining(" UNION ALL ")));
     }
 
     /** The first column of what a question gives. */
