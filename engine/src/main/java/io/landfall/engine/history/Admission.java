@@ -162,7 +162,8 @@ final class Admission {
             return inPlaceOf(pending, pending.get(id), ordered);
         }
         Pending trial = pending.fork();
-        List<Finding> found = new ArrayList<>(succession.succeed(trial, pending.get(id)));
+        Succession.giveTurn(trial, trial.get(id));
+        List<Finding> found = new ArrayList<>(succession.succeed(trial, trial.get(id)));
         displacement.set(trial, id, Status.ACCEPTED, "");
         found.addAll(deliveries.replace(trial, trial.get(id), Set.of()));
         if (trial.accepted(id).isEmpty()) {

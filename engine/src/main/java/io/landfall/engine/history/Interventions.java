@@ -178,6 +178,13 @@ final class Interventions {
             displacement.put(pending, version);
             reopen(pending, version);
         }
+        Set<String> ids = reverted.stream().map(Version::id).collect(Collectors.toSet());
+        for (Version after : change.versions()) {
+            if (ids.contains(after.id())
+                    && !ids.contains(pending.get(after.id()).decision().successor())) {
+                revival.doubtSuccessor(pending, after, pending.get(after.id()));
+            }
+        }
         reverted.stream()
                 .filter(version -> version.status() == Status.LEFT_OUT)
                 .forEach(version -> Sightings.returnToAccepted(pending, version));

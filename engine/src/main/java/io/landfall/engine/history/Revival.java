@@ -12,9 +12,11 @@ import java.util.stream.Collectors;
 
 /** Lets versions count again when the amber one that ended them goes, or is kept beside them. */
 final class Revival {
-    /** Of the edits of one file. */
-    static final Comparator<Version> ORDER = Comparator.comparing(Version::modified)
-            .thenComparingLong(version -> version.stored().file().generation());
+    /** Of the edits of one file. Those of earlier releases go by the generation that ends their ids. */
+    static final Comparator<Version> ORDER = Comparator.comparingInt(
+                    (Version version) -> version.decision().turn())
+            .thenComparingInt(version -> version.id().length())
+            .thenComparing(Version::id);
 
     private final Displacement displacement;
     private final Succession succession;
@@ -94,6 +96,20 @@ final class Revival {
                     pending,
                     id,
                     succession.relate(counting.get(), lost).loss().stream().toList());
+        }
+    }
+
+    /** An undo or a held change has no doubts in it. So what it leaves overwritten, or passes on, is doubted anew at its successor. */
+    void doubtSuccessor(Pending pending, Version before, Version now) throws IOException {
+        String id = now.decision().successor();
+        boolean isPassedOn = before.status() == Status.OVERWRITTEN
+                && !before.decision().successor().equals(id);
+        if ((now.status() == Status.OVERWRITTEN || isPassedOn)
+                && pending.accepted(id).isPresent()) {
+            Doubts.note(
+                    pending,
+                    id,
+                    succession.relate(pending.get(id), now).loss().stream().toList());
         }
     }
 

@@ -147,6 +147,15 @@ final class Succession {
                         : WaitingCorrections.isCorrection(pending, waiting));
     }
 
+    /** Makes a version the last of its path. */
+    static void giveTurn(Pending pending, Version version) {
+        pending.at(version.path()).stream()
+                .filter(other -> !other.id().equals(version.id()))
+                .mapToInt(other -> other.decision().turn())
+                .max()
+                .ifPresent(last -> pending.put(version.with(version.decision().after(last))));
+    }
+
     /** Ends what a version replaces at its path. */
     List<Finding> succeed(Pending pending, Version version) throws IOException {
         List<Relation> relations = new ArrayList<>();

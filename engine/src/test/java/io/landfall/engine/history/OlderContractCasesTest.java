@@ -2,6 +2,7 @@ package io.landfall.engine.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.FileStatus;
@@ -99,12 +100,67 @@ class OlderContractCasesTest {
         String april = data.put("sales.csv", "2026-04-01,2");
         data.put("march.csv", "2026-03-01,5");
         data.commit(new Step.Review(april, Map.of()));
-        if (how.equals("return")) {
-            data.commit(new Step.Return(april, new Decision.Returned(Instant.EPOCH, "wrong")));
-        } else {
-            data.answer(april, Answer.valueOf(how));
-        }
+        decide(data, april, how);
         assertThat(data.counting()).filteredOn(row -> row.startsWith("2026-03")).containsExactly("2026-03-01,5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"return", "REFUSE", "ADD"})
+    void bringsBackTheEditThatCameLastWhateverItsTime(String how, @TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        data.put("a.csv", "2026-03-01,1", "2026-03-01,2", "2026-03-01,3");
+        data.clock = data.clock.minusSeconds(600);
+        String second = data.put("a.csv", "2026-03-01,5", "2026-03-01,6");
+        decide(data, data.put("a.csv", "2026-04-01,7"), how);
+        assertThat(data.counting())
+                .filteredOn(row -> row.startsWith("2026-03"))
+                .containsExactly("2026-03-01,5", "2026-03-01,6");
+        assertThat(data.status(second)).isEqualTo(FileStatus.AMBER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"return", "REFUSE", "ADD"})
+    void bringsBackACopyThatWasPutBackWithItsOldTime(String how, @TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        data.put("a.csv", "2026-03-01,1");
+        data.put("a.csv", "2026-03-01,5", "2026-03-01,6");
+        data.clock = data.clock.minusSeconds(120);
+        String copy = data.put("a.csv", "2026-03-01,1");
+        decide(data, data.put("a.csv", "2026-04-01,7"), how);
+        assertThat(data.counting()).filteredOn(row -> row.startsWith("2026-03")).containsExactly("2026-03-01,1");
+        assertThat(data.status(copy)).isEqualTo(FileStatus.AMBER);
+    }
+
+    private static void decide(SmallDataset data, String id, String how) throws Exception {
+        if (how.equals("return")) {
+            data.commit(new Step.Return(id, new Decision.Returned(Instant.EPOCH, "wrong")));
+        } else {
+            data.answer(id, Answer.valueOf(how));
+        }
+    }
+
+    @Test
+    void doubtsAShorterDeliveryAlsoIfTheReturnWasHeld(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask", "delivery: [day]");
+        data.put("sales.csv", "2026-03-01,1", "2026-03-01,2", "2026-03-01,3");
+        String april = data.put("sales.csv", "2026-04-01,7");
+        String march = data.put("march.csv", "2026-03-01,5");
+        data.commit(new Step.ClosePeriod(CalendarPeriod.parse("2026-04").orElseThrow()));
+        decide(data, april, "return");
+        data.commit(new Step.Accept(data.state.number()));
+        assertThat(data.counting()).containsExactly("2026-03-01,5");
+        assertThat(data.status(march)).isEqualTo(FileStatus.AMBER);
+    }
+
+    @Test
+    void asksAgainWhenTheAnswerAboutAnOverwrittenMonthIsUndone(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        data.put("sales.csv", "2026-03-01,1");
+        String april = data.put("sales.csv", "2026-04-01,7");
+        data.commit(new Step.Undo(data.commit(new Step.Reply(april, "", Answer.REPLACE))));
+        assertThat(data.status(april)).isEqualTo(FileStatus.AMBER);
+        data.answer(april, Answer.ADD);
+        assertThat(data.counting()).containsExactly("2026-03-01,1", "2026-04-01,7");
     }
 
     @Test

@@ -56,6 +56,7 @@ class RandomOverwritesTest {
     }
 
     private static String overwrite(SmallDataset data, Random random) throws Exception {
+        data.clock = data.clock.minusSeconds(random.nextInt(4) == 0 ? 150 : 0);
         int month = random.nextInt(3, 6);
         int first = random.nextInt(10, 14);
         int last = random.nextInt(20, 26);

@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param links what people answered about the rows that it shares with others
  * @param doubt what a person should decide. A version that is accepted with a doubt is amber.
  * @param returned set while it is left out because a person has returned it to its sender
+ * @param turn higher than that of each version that was at its path before it, whatever their times of modification. It is 0 for the
+ *     first, and for those of earlier releases.
  */
 public record Decision(
         Status status,
@@ -20,15 +22,11 @@ public record Decision(
         String line,
         List<Link> links,
         Optional<Doubt> doubt,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Returned> returned) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Returned> returned,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int turn) {
     /** Copies the list. */
     public Decision {
         links = List.copyOf(links);
-    }
-
-    /** Of a version that was not returned. */
-    public Decision(Status status, String successor, String line, List<Link> links, Optional<Doubt> doubt) {
-        this(status, successor, line, links, doubt, Optional.empty());
     }
 
     /** When a version was returned, and what its sender should read; external text. */
@@ -67,7 +65,7 @@ public record Decision(
 
     /** Of a version that has not been compared yet. */
     public static Decision first(String id) {
-        return new Decision(Status.WAITING, "", id, List.of(), Optional.empty());
+        return new Decision(Status.WAITING, "", id, List.of(), Optional.empty(), Optional.empty(), 0);
     }
 
     /** With another status, which ends its doubt and an order to replace others. */
@@ -75,7 +73,7 @@ public record Decision(
         List<Link> kept = links.stream()
                 .filter(link -> link.answer() != Doubt.Answer.REPLACE)
                 .toList();
-        return new Decision(other, next, line, kept, Optional.empty());
+        return new Decision(other, next, line, kept, Optional.empty(), Optional.empty(), turn);
     }
 
     /** Whether it waits only until the job has read it again with the corrections of others. */
@@ -84,15 +82,20 @@ public record Decision(
     }
 
     public Decision doubting(Optional<Doubt> other) {
-        return new Decision(status, successor, line, links, other, returned);
+        return new Decision(status, successor, line, links, other, returned, turn);
     }
 
     public Decision linked(String otherLine, List<Link> others) {
-        return new Decision(status, successor, otherLine, others, doubt, returned);
+        return new Decision(status, successor, otherLine, others, doubt, returned, turn);
+    }
+
+    /** With a turn after another. */
+    public Decision after(int otherTurn) {
+        return new Decision(status, successor, line, links, doubt, returned, Math.max(turn, otherTurn + 1));
     }
 
     public Decision returning(Returned how) {
         return new Decision(
-                Status.LEFT_OUT, "", line, to(Status.LEFT_OUT, "").links, Optional.empty(), Optional.of(how));
+                Status.LEFT_OUT, "", line, to(Status.LEFT_OUT, "").links, Optional.empty(), Optional.of(how), turn);
     }
 }
