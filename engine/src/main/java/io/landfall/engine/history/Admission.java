@@ -162,7 +162,7 @@ final class Admission {
             return inPlaceOf(pending, pending.get(id), ordered);
         }
         Pending trial = pending.fork();
-        Succession.giveTurn(trial, trial.get(id));
+        trial.put(pending.get(id).after(pending.at(pending.get(id).path())));
         List<Finding> found = new ArrayList<>(succession.succeed(trial, trial.get(id)));
         displacement.set(trial, id, Status.ACCEPTED, "");
         found.addAll(deliveries.replace(trial, trial.get(id), Set.of()));

@@ -256,6 +256,7 @@ public final class Decide {
 
     /** Earlier releases overwrote by name and by delivery without comparing rows. */
     private void findLostRows(Pending pending) throws IOException {
+        Set<String> paths = new LinkedHashSet<>();
         for (Version ended : pending.all(version ->
                 version.status() == Status.EDITED || (version.status() == Status.REPLACED && rules.hasDeliveries()))) {
             Optional<Version> counting = Interventions.inPlaceOf(pending, ended);
@@ -270,7 +271,11 @@ public final class Decide {
                                 ended.status() == Status.EDITED ? Status.OVERWRITTEN : Status.REPLACED,
                                 counting.orElseThrow().id())));
                 Doubts.note(pending, counting.orElseThrow().id(), List.of(loss.get()));
+                paths.add(ended.path());
             }
+        }
+        for (String path : paths) {
+            succession.findEdits(pending, path);
         }
     }
 

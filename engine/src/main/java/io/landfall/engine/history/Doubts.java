@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes one question of the findings about a version, and carries out its answers. Each answer is tried to get its effect. */
@@ -86,6 +87,20 @@ final class Doubts {
             return findings.stream()
                     .anyMatch(finding ->
                             finding.topic() == Topic.REPEATS && rules.areOfTwoDates(trial.get(id), finding.other()));
+        }
+
+        /** A shorter edit under a name that is used again needs two answers. The one about its own earlier edits comes second. */
+        List<Finding> deferred() {
+            Map<Boolean, List<Finding>> isOwn = findings.stream()
+                    .filter(finding -> !finding.isOnlyAccepted()
+                            && trial.get(finding.other().id()).status() == Status.OVERWRITTEN)
+                    .collect(Collectors.partitioningBy(finding -> Revival.areOneFile(finding.other(), trial.get(id))));
+            List<Finding> own = isOwn.getOrDefault(true, List.of());
+            return own.stream().anyMatch(finding -> finding.topic() == Topic.FEWER_ROWS)
+                            && isOwn.getOrDefault(false, List.of()).stream()
+                                    .anyMatch(finding -> finding.topic() == Topic.NAME_REUSED)
+                    ? own
+                    : List.of();
         }
 
         Topic topic() {
@@ -209,7 +224,9 @@ final class Doubts {
     }
 
     private Answer advice(Case open) {
+        List<Finding> deferred = open.deferred();
         List<Answer> advised = open.findings().stream()
+                .filter(finding -> !deferred.contains(finding))
                 .map(finding -> finding.recommended() == Answer.KEEP ? Answer.STORE : finding.recommended())
                 .filter(open.answers()::contains)
                 .distinct()
@@ -266,9 +283,10 @@ final class Doubts {
         List<Version> others = open.others().stream().map(fork::get).toList();
         List<Version> earlierEdits = new ArrayList<>();
         List<Version> kept = new ArrayList<>();
+        List<Finding> deferred = answer == Answer.REPLACE ? List.of() : open.deferred();
         for (Finding finding : open.findings()) {
             Version other = fork.get(finding.other().id());
-            if (finding.topic() == Topic.CORRECTED) {
+            if (finding.topic() == Topic.CORRECTED || deferred.contains(finding)) {
                 continue;
             }
             if (finding.isOnlyAccepted()) {
@@ -292,7 +310,7 @@ final class Doubts {
         for (Version other : kept) {
             revival.settleDelivery(fork, other, kept);
         }
-        earlierEdits.sort(Revival.ORDER.reversed());
+        earlierEdits.sort(Version.BY_TURN.reversed());
         for (Version earlier : earlierEdits) {
             revival.leaveBehind(
                     fork,
@@ -307,6 +325,9 @@ final class Doubts {
         }
         Version version = fork.get(open.id());
         fork.put(version.with(version.decision().doubting(Optional.empty())));
+        if (version.status() == Status.ACCEPTED) {
+            note(fork, open.id(), deferred);
+        }
         return fork;
     }
 
@@ -316,7 +337,7 @@ final class Doubts {
         for (Version window : kept.stream()
                 .filter(version -> version.status() != Status.ACCEPTED)
                 .distinct()
-                .sorted(Revival.ORDER)
+                .sorted(Version.BY_TURN)
                 .toList()) {
             Version before = lastOfLine.put(window.decision().line(), window);
             if (before != null) {

@@ -72,7 +72,8 @@ final class Interventions {
                         Sightings.close(pending, new Step.Close(place.file(), place.unit(), Place.Outcome.READ)));
     }
 
-    private static List<Version> sameLine(Pending pending, Version version) {
+    /** The accepted edits of a version. */
+    static List<Version> sameLine(Pending pending, Version version) {
         return pending.all(other -> other.status() == Status.ACCEPTED
                 && other.decision().line().equals(version.decision().line())
                 && !other.id().equals(version.id()));

@@ -4,7 +4,6 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Version;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,12 +11,6 @@ import java.util.stream.Collectors;
 
 /** Lets versions count again when the amber one that ended them goes, or is kept beside them. */
 final class Revival {
-    /** Of the edits of one file. Those of earlier releases go by the generation that ends their ids. */
-    static final Comparator<Version> ORDER = Comparator.comparingInt(
-                    (Version version) -> version.decision().turn())
-            .thenComparingInt(version -> version.id().length())
-            .thenComparing(Version::id);
-
     private final Displacement displacement;
     private final Succession succession;
     private final Deliveries deliveries;
@@ -35,7 +28,7 @@ final class Revival {
      * @return those that count now
      */
     List<Version> revive(Pending pending, List<Version> ended) throws IOException {
-        for (Version version : ended.stream().sorted(ORDER.reversed()).toList()) {
+        for (Version version : ended.stream().sorted(Version.BY_TURN.reversed()).toList()) {
             boolean isOverwritten = version.status() == Status.OVERWRITTEN;
             Optional<Version> edit = edits(pending, version, Status.ACCEPTED).stream()
                     .findFirst()
@@ -73,9 +66,9 @@ final class Revival {
         return others.stream()
                 .filter(other -> version.status() == Status.OVERWRITTEN
                         && areOneFile(other, version)
-                        && ORDER.compare(other, version) > 0
+                        && Version.BY_TURN.compare(other, version) > 0
                         && !hasMovedOn(other, version))
-                .max(ORDER);
+                .max(Version.BY_TURN);
     }
 
     private static boolean hasMovedOn(Version later, Version earlier) {
@@ -101,33 +94,41 @@ final class Revival {
 
     /** An undo or a held change has no doubts in it. So what it leaves overwritten, or passes on, is doubted anew at its successor. */
     void doubtSuccessor(Pending pending, Version before, Version now) throws IOException {
-        String id = now.decision().successor();
-        boolean isPassedOn = before.status() == Status.OVERWRITTEN
-                && !before.decision().successor().equals(id);
-        if ((now.status() == Status.OVERWRITTEN || isPassedOn)
-                && pending.accepted(id).isPresent()) {
+        Optional<Version> counting = Interventions.inPlaceOf(pending, now);
+        if (now.status() == Status.ACCEPTED || counting.isEmpty()) {
+            return;
+        }
+        String id = counting.get().id();
+        boolean wasOverwritten = before.status() == Status.OVERWRITTEN;
+        boolean isPassedOn =
+                wasOverwritten && !Interventions.inPlaceOf(pending, before).equals(counting);
+        if (now.status() == Status.OVERWRITTEN || isPassedOn) {
+            pending.put(now.with(now.decision().to(now.status(), id)));
             Doubts.note(
                     pending,
                     id,
-                    succession.relate(pending.get(id), now).loss().stream().toList());
+                    succession.relate(counting.get(), now).loss().stream().toList());
+        } else if (wasOverwritten) {
+            Decision decision = counting.get().decision();
+            pending.put(counting.get().with(decision.doubting(decision.doubt().map(doubt -> doubt.without(now.id())))));
         }
     }
 
     /** A later edit of it that another file has replaced. */
     private static Optional<Version> replacedEdit(Pending pending, Version version) {
         return edits(pending, version, Status.REPLACED).stream()
-                .filter(edit -> ORDER.compare(edit, version) > 0)
+                .filter(edit -> Version.BY_TURN.compare(edit, version) > 0)
                 .filter(edit -> pending.find(edit.decision().successor())
                         .filter(next -> !areOneFile(next, version))
                         .isPresent())
-                .max(ORDER);
+                .max(Version.BY_TURN);
     }
 
     private static List<Version> edits(Pending pending, Version version, Status status) {
         return pending.all(other -> other.status() == status && areOneFile(other, version));
     }
 
-    private static boolean areOneFile(Version first, Version second) {
+    static boolean areOneFile(Version first, Version second) {
         return first.decision().line().equals(second.decision().line());
     }
 }

@@ -22,6 +22,9 @@ import java.util.Set;
 final class Succession {
     private static final int TENTH = 10;
 
+    /** A name may have been overwritten daily for years, and each candidate costs a comparison. */
+    private static final int MAX_CANDIDATES = 3;
+
     private final Rules rules;
     private final VersionRows rows;
     private final Displacement displacement;
@@ -147,15 +150,6 @@ final class Succession {
                         : WaitingCorrections.isCorrection(pending, waiting));
     }
 
-    /** Makes a version the last of its path. */
-    static void giveTurn(Pending pending, Version version) {
-        pending.at(version.path()).stream()
-                .filter(other -> !other.id().equals(version.id()))
-                .mapToInt(other -> other.decision().turn())
-                .max()
-                .ifPresent(last -> pending.put(version.with(version.decision().after(last))));
-    }
-
     /** Ends what a version replaces at its path. */
     List<Finding> succeed(Pending pending, Version version) throws IOException {
         List<Relation> relations = new ArrayList<>();
@@ -192,7 +186,48 @@ final class Succession {
             return relations.get(0).loss().stream().toList();
         }
         displacement.set(pending, relations.get(0).before().id(), Status.OVERWRITTEN, version.id());
+        joinLine(pending, version, doubtedLosses(pending, relations.get(0).before()));
         return withEarlierLosses(pending, version, relations.get(0));
+    }
+
+    /** Earlier releases did not record which versions of a path are edits of each other. */
+    void findEdits(Pending pending, String path) throws IOException {
+        List<Version> earlier = new ArrayList<>();
+        for (Version version : pending.at(path).stream().sorted(Version.BY_TURN).toList()) {
+            if (Set.of(Status.ACCEPTED, Status.EDITED, Status.OVERWRITTEN, Status.REPLACED)
+                    .contains(version.status())) {
+                joinLine(pending, version, earlier);
+                earlier.add(pending.get(version.id()));
+            }
+        }
+    }
+
+    /** Puts a version into the line of the last ended one that it edits, so that the two don't come back together. */
+    private void joinLine(Pending pending, Version version, List<Version> ended) throws IOException {
+        if (!version.decision().line().equals(version.id())
+                || !version.decision().links().isEmpty()
+                || pending.mayBeLinked(version.id())) {
+            return;
+        }
+        List<Version> candidates = ended.stream()
+                .filter(other -> other.status() == Status.EDITED || other.status() == Status.OVERWRITTEN)
+                .filter(other ->
+                        other.path().equals(version.path()) && other.stored().rows() > 0)
+                .filter(other -> version.facts()
+                        .span()
+                        .flatMap(span -> other.facts().span().map(span::overlaps))
+                        .orElse(true))
+                .sorted(Version.BY_TURN.reversed())
+                .limit(MAX_CANDIDATES)
+                .toList();
+        for (Version before : candidates) {
+            if (relate(version, before).isEdit()) {
+                if (Interventions.sameLine(pending, before).isEmpty()) {
+                    pending.put(Links.inherit(pending, version, before));
+                }
+                return;
+            }
+        }
     }
 
     /** An open doubt about lost rows passes to the successor. */

@@ -3,6 +3,7 @@ package io.landfall.engine.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.history.CalendarPeriod;
+import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.FileStatus;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cases of contracts without a series that the random histories don't reach. */
@@ -131,6 +133,71 @@ class OlderContractCasesTest {
         assertThat(data.status(copy)).isEqualTo(FileStatus.AMBER);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"return", "REFUSE", "ADD"})
+    void bringsBackOnlyTheLastEditThatRelease11Overwrote(String how, @TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        String april = data.adopt(
+                "a.csv",
+                List.of(
+                        List.of("2026-03-01,1", "2026-03-01,2", "2026-03-01,3"),
+                        List.of("2026-03-01,5", "2026-03-01,6"),
+                        List.of("2026-03-01,5", "2026-03-01,8"),
+                        List.of("2026-04-01,7")));
+        decide(data, april, how);
+        assertThat(data.counting())
+                .filteredOn(row -> row.startsWith("2026-03"))
+                .containsExactly("2026-03-01,5", "2026-03-01,8");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"return, true", "REFUSE, true", "ADD, true", "return, false", "REFUSE, false", "ADD, false"})
+    void bringsBackOneEditOfAMonthThatCameAgainAfterAnother(String how, boolean isAdopted, @TempDir Path root)
+            throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        List<List<String>> contents = List.of(
+                List.of("2026-03-01,1", "2026-03-01,2", "2026-03-01,3"),
+                List.of("2026-04-01,7"),
+                List.of("2026-03-01,5", "2026-03-01,6"),
+                List.of("2026-05-01,9"));
+        if (isAdopted) {
+            data.adopt("a.csv", contents);
+        } else {
+            for (List<String> rows : contents) {
+                data.put("a.csv", rows.toArray(String[]::new));
+            }
+        }
+        decide(data, data.state.doubted().iterator().next().id(), how);
+        assertThat(data.counting())
+                .filteredOn(row -> !row.startsWith("2026-05"))
+                .containsExactly("2026-03-01,5", "2026-03-01,6", "2026-04-01,7");
+    }
+
+    @Test
+    void keepsEachDayOfAWindowThatMovedOnInRelease11(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        String last = data.adopt(
+                "days.csv",
+                IntStream.rangeClosed(1, 5)
+                        .mapToObj(first -> List.of(days(first, first + 4)))
+                        .toList());
+        data.answer(last, data.advice(last));
+        assertThat(data.counting()).containsExactly(days(1, 9));
+        assertThat(data.state.doubted()).isEmpty();
+    }
+
+    @Test
+    void asksApartAboutAnOverwrittenMonthAndAShorterEdit(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        data.put("a.csv", "2026-03-01,1");
+        data.put("a.csv", "2026-04-01,7", "2026-04-01,8", "2026-04-01,9");
+        String edit = data.put("a.csv", "2026-04-01,5", "2026-04-01,6");
+        data.answer(edit, data.advice(edit));
+        data.answer(edit, data.advice(edit));
+        assertThat(data.counting()).containsExactly("2026-03-01,1", "2026-04-01,5", "2026-04-01,6");
+        assertThat(data.state.doubted()).isEmpty();
+    }
+
     private static void decide(SmallDataset data, String id, String how) throws Exception {
         if (how.equals("return")) {
             data.commit(new Step.Return(id, new Decision.Returned(Instant.EPOCH, "wrong")));
@@ -157,10 +224,15 @@ class OlderContractCasesTest {
         SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
         data.put("sales.csv", "2026-03-01,1");
         String april = data.put("sales.csv", "2026-04-01,7");
-        data.commit(new Step.Undo(data.commit(new Step.Reply(april, "", Answer.REPLACE))));
+        Change undo = data.commit(new Step.Undo(data.commit(new Step.Reply(april, "", Answer.REPLACE))));
         assertThat(data.status(april)).isEqualTo(FileStatus.AMBER);
-        data.answer(april, Answer.ADD);
-        assertThat(data.counting()).containsExactly("2026-03-01,1", "2026-04-01,7");
+        Change again = data.commit(new Step.Undo(undo));
+        assertThat(data.status(april)).isEqualTo(FileStatus.COUNTS);
+
+        String edit = data.put("sales.csv", "2026-04-01,8");
+        data.commit(new Step.Undo(again));
+        data.answer(edit, Answer.ADD);
+        assertThat(data.counting()).containsExactly("2026-03-01,1", "2026-04-01,8");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,43 @@ class RandomOverwritesTest {
     void countsOneEditOfAFileAndNoRowTwiceWhileNoFileIsAmber(@TempDir Path root) {
         SoftAssertions.assertSoftly(softly -> IntStream.range(0, Integer.getInteger("histories", 30))
                 .forEach(seed -> softly.check(() -> play(Files.createDirectory(root.resolve("seed" + seed)), seed))));
+    }
+
+    /** Each edit has other amounts, so no comparison of rows would show that a month counts twice. */
+    @Test
+    void leadsByItsAdviceToTheLastEditOfEachMonthAlsoAfterAnUpgrade(@TempDir Path root) {
+        SoftAssertions.assertSoftly(softly -> IntStream.range(0, Integer.getInteger("histories", 30))
+                .forEach(seed ->
+                        softly.check(() -> followAdvice(Files.createDirectory(root.resolve("seed" + seed)), seed))));
+    }
+
+    private static void followAdvice(Path root, int seed) throws Exception {
+        Random random = new Random(seed);
+        Map<Integer, List<String>> lastOfMonth = new TreeMap<>();
+        List<List<String>> contents = new ArrayList<>();
+        for (int edit = 1; edit <= STEPS; edit++) {
+            int month = random.nextInt(3, 6);
+            String start = "2026-0%d-01,%d".formatted(month, edit);
+            List<String> rows = IntStream.range(0, random.nextInt(1, 4))
+                    .mapToObj(row -> start + row)
+                    .toList();
+            contents.add(rows);
+            lastOfMonth.put(month, rows);
+        }
+        SmallDataset data = new SmallDataset(root, "day,amount", seed % 2 == 0 ? "reading: ask" : "delivery: [day]");
+        int upgrade = random.nextInt(1, STEPS + 1);
+        data.adopt("sales.csv", contents.subList(0, upgrade));
+        for (List<String> rows : contents.subList(upgrade, STEPS)) {
+            data.put("sales.csv", rows.toArray(String[]::new));
+        }
+        for (int answers = 0; answers < STEPS && amber(data).isPresent(); answers++) {
+            String id = amber(data).orElseThrow();
+            data.answer(id, data.advice(id));
+        }
+        assertThat(data.counting())
+                .as("seed %d, upgraded after %d of %s", seed, upgrade, contents)
+                .isEqualTo(lastOfMonth.values().stream().flatMap(List::stream).toList());
+        assertThat(data.state.doubted()).isEmpty();
     }
 
     private static void play(Path root, int seed) throws Exception {

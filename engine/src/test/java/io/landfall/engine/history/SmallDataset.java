@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.Adoption;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Doubt;
@@ -55,6 +56,7 @@ final class SmallDataset {
     private final DatasetContract written;
 
     private final String header;
+    private final List<LedgerEntry> entries = new ArrayList<>();
     private final Map<String, Path> parts = new HashMap<>();
     private final Map<FileRef, List<String>> lines = new HashMap<>();
 
@@ -107,6 +109,17 @@ final class SmallDataset {
         return state.place(version.path()).orElseThrow().version();
     }
 
+    /** Stores the contents of one name in turn as release 1.1 did, and upgrades. Returns the id of the last. */
+    String adopt(String name, List<List<String>> contents) throws Exception {
+        for (List<String> rows : contents) {
+            Version version = store(name, "", rows);
+            Adoption.fold(state, List.of(entries.get(entries.size() - 1)), Instant.EPOCH, entry -> version.facts());
+            clock = clock.minusSeconds(120); // times of modification had no say there
+        }
+        commit(new Step.Recompare(Map.of()), Change.Kind.ADOPTION);
+        return state.place(FileRef.idOf("sales", name)).orElseThrow().version();
+    }
+
     void reprocess(String id, String sender) throws Exception {
         Version version = state.version(id).orElseThrow();
         commit(new Step.Reread(id, store(version.name(), sender, lines(version))));
@@ -120,6 +133,7 @@ final class SmallDataset {
                 .time(LedgerEntry.SEALED, clock)
                 .build();
         tables.seal(List.of(entry));
+        entries.add(entry);
         lines.put(file, rows);
         parts.put(file.key(), root.resolve(entry.parts(Part.Kind.CURATED).get(0).path()));
         StoredVersionRows stored = new StoredVersionRows(tables.hdfs(), rules);
@@ -159,7 +173,10 @@ final class SmallDataset {
     }
 
     Change commit(Step step) throws Exception {
-        Change.Kind kind = step instanceof Step.Expire ? Change.Kind.EXPIRY : Change.Kind.ARRIVAL;
+        return commit(step, step instanceof Step.Expire ? Change.Kind.EXPIRY : Change.Kind.ARRIVAL);
+    }
+
+    private Change commit(Step step, Change.Kind kind) throws Exception {
         StoredVersionRows rows = new StoredVersionRows(blocks.hdfs(), rules);
         rows.know(state.versions());
         calls.clear();

@@ -169,7 +169,7 @@ final class LostUnits {
         Set<String> lines = new HashSet<>();
         for (Version ended : state.versions().stream()
                 .filter(version -> gone.containsKey(version.decision().successor()) && !gone.containsKey(version.id()))
-                .sorted(Comparator.comparing(Version::modified).reversed())
+                .sorted(Version.BY_TURN.reversed())
                 .toList()) {
             Version freed = freed(versions.getOrDefault(ended.id(), ended), lines);
             versions.put(freed.id(), freed);

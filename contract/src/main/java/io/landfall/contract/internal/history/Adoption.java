@@ -132,7 +132,7 @@ public final class Adoption {
                                 .filter(old -> old.status() == Status.ACCEPTED
                                         && !old.id().equals(sealed.id()))
                                 .map(old -> old.with(old.decision().to(Status.EDITED, sealed.id()))),
-                        Stream.of(sealed))
+                        Stream.of(sealed.after(older)))
                 .toList();
     }
 }

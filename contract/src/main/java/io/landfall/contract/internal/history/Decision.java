@@ -13,8 +13,7 @@ import java.util.Optional;
  * @param links what people answered about the rows that it shares with others
  * @param doubt what a person should decide. A version that is accepted with a doubt is amber.
  * @param returned set while it is left out because a person has returned it to its sender
- * @param turn higher than that of each version that was at its path before it, whatever their times of modification. It is 0 for the
- *     first, and for those of earlier releases.
+ * @param turn higher than that of each version that was at its path before it, whatever their times of modification
  */
 public record Decision(
         Status status,
@@ -89,9 +88,8 @@ public record Decision(
         return new Decision(status, successor, otherLine, others, doubt, returned, turn);
     }
 
-    /** With a turn after another. */
-    public Decision after(int otherTurn) {
-        return new Decision(status, successor, line, links, doubt, returned, Math.max(turn, otherTurn + 1));
+    Decision withTurn(int other) {
+        return new Decision(status, successor, line, links, doubt, returned, other);
     }
 
     public Decision returning(Returned how) {

@@ -122,6 +122,18 @@ public record Doubt(
         return new Doubt(other, scope, text, others, foreign, offered, recommended);
     }
 
+    /** No longer about one version. Its text and answers need a review then. */
+    public Doubt without(String other) {
+        return new Doubt(
+                topic,
+                scope,
+                text,
+                others.stream().filter(id -> !id.equals(other)).toList(),
+                foreign,
+                options,
+                recommended);
+    }
+
     /** Whether an answer can hold from now on. */
     public boolean canLast(Answer answer) {
         return !foreign && answer != Answer.REFUSE && kind() == Question.Kind.REPLACES;

@@ -8,6 +8,8 @@ import io.landfall.contract.ledger.Unusual;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -22,6 +24,12 @@ import java.util.stream.Collectors;
  */
 public record Version(
         String id, String path, String name, Instant modified, Stored stored, Facts facts, Decision decision) {
+    /** The order of the edits of one file. */
+    public static final Comparator<Version> BY_TURN = Comparator.comparingInt(
+                    (Version version) -> version.decision.turn())
+            .thenComparing(Version::modified)
+            .thenComparingLong(version -> version.stored.file().generation());
+
     /**
      * Where its rows are: in the curated parts that the ledger entry of this generation names, whatever the status of that entry.
      *
@@ -140,6 +148,14 @@ public record Version(
                 && modified.equals(other.modified)
                 && stored.sha256().equals(other.stored.sha256())
                 && stored.variant().equals(other.stored.variant());
+    }
+
+    /** With a turn after those of other versions. */
+    public Version after(List<Version> others) {
+        return with(decision.withTurn(others.stream()
+                .filter(other -> !other.id.equals(id))
+                .mapToInt(other -> other.decision.turn() + 1)
+                .reduce(decision.turn(), Math::max)));
     }
 
     /** The same version at the path of a file. */
