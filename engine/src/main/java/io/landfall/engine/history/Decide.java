@@ -265,13 +265,16 @@ public final class Decide {
                             .relate(pending.get(ended.decision().successor()), ended)
                             .loss()
                     : Optional.empty();
-            if (loss.isPresent()) {
+            counting.ifPresent(any -> paths.add(ended.path()));
+            // A damaged edit would look like other rows under a known name.
+            if (loss.isPresent()
+                    && !rows.isDamaged(ended)
+                    && !rows.isDamaged(pending.get(ended.decision().successor()))) {
                 pending.put(ended.with(ended.decision()
                         .to(
                                 ended.status() == Status.EDITED ? Status.OVERWRITTEN : Status.REPLACED,
                                 counting.orElseThrow().id())));
                 Doubts.note(pending, counting.orElseThrow().id(), List.of(loss.get()));
-                paths.add(ended.path());
             }
         }
         for (String path : paths) {

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes one question of the findings about a version, and carries out its answers. Each answer is tried to get its effect. */
@@ -91,14 +90,15 @@ final class Doubts {
 
         /** A shorter edit under a name that is used again needs two answers. The one about its own earlier edits comes second. */
         List<Finding> deferred() {
-            Map<Boolean, List<Finding>> isOwn = findings.stream()
+            List<Finding> ended = findings.stream()
                     .filter(finding -> !finding.isOnlyAccepted()
-                            && trial.get(finding.other().id()).status() == Status.OVERWRITTEN)
-                    .collect(Collectors.partitioningBy(finding -> Revival.areOneFile(finding.other(), trial.get(id))));
-            List<Finding> own = isOwn.getOrDefault(true, List.of());
-            return own.stream().anyMatch(finding -> finding.topic() == Topic.FEWER_ROWS)
-                            && isOwn.getOrDefault(false, List.of()).stream()
-                                    .anyMatch(finding -> finding.topic() == Topic.NAME_REUSED)
+                            && trial.accepted(finding.other().id()).isEmpty())
+                    .toList();
+            List<Finding> own = ended.stream()
+                    .filter(finding ->
+                            finding.topic() != Topic.NAME_REUSED || Revival.areOneFile(finding.other(), trial.get(id)))
+                    .toList();
+            return own.size() < ended.size() && own.stream().anyMatch(finding -> finding.topic() == Topic.FEWER_ROWS)
                     ? own
                     : List.of();
         }
@@ -280,10 +280,13 @@ final class Doubts {
             return fork;
         }
         fork.merge(open.trial());
-        List<Version> others = open.others().stream().map(fork::get).toList();
+        List<Finding> deferred = answer == Answer.REPLACE ? List.of() : open.deferred();
+        List<Version> others = open.findings().stream()
+                .filter(finding -> !deferred.contains(finding))
+                .map(finding -> fork.get(finding.other().id()))
+                .toList();
         List<Version> earlierEdits = new ArrayList<>();
         List<Version> kept = new ArrayList<>();
-        List<Finding> deferred = answer == Answer.REPLACE ? List.of() : open.deferred();
         for (Finding finding : open.findings()) {
             Version other = fork.get(finding.other().id());
             if (finding.topic() == Topic.CORRECTED || deferred.contains(finding)) {
@@ -297,7 +300,8 @@ final class Doubts {
                                     .anyMatch(id -> open.trial().accepted(id).isPresent()))) {
                 // Beside a repetition, the answer is about that; a shorter edit still replaces the version before.
                 displacement.set(fork, other.id(), Status.REPLACED, open.id());
-            } else if (Revival.laterEdit(other, others).isPresent()) {
+            } else if (Revival.laterEdit(other, others).isPresent()
+                    && !(answer == Answer.UPDATE && revival.isUndatedWindow(other, others))) {
                 earlierEdits.add(other);
             } else {
                 kept.add(other);

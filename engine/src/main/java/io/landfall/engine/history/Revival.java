@@ -71,6 +71,18 @@ final class Revival {
                 .max(Version.BY_TURN);
     }
 
+    /** Without a span, a version has moved on if its next edit also brings many new rows. */
+    boolean isUndatedWindow(Version version, List<Version> others) throws IOException {
+        Optional<Version> next = others.stream()
+                .filter(other -> areOneFile(other, version) && Version.BY_TURN.compare(other, version) > 0)
+                .min(Version.BY_TURN);
+        return version.facts().span().isEmpty()
+                && next.isPresent()
+                && Succession.isClearlyFewer(
+                        succession.kept(next.get(), version),
+                        next.get().stored().rows());
+    }
+
     private static boolean hasMovedOn(Version later, Version earlier) {
         return later.facts()
                 .span()

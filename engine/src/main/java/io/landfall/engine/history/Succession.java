@@ -171,7 +171,12 @@ final class Succession {
                     before.id(),
                     edited.get().loss().isPresent() ? Status.OVERWRITTEN : Status.EDITED,
                     version.id());
-            pending.put(Links.inherit(pending, version, before));
+            List<Version> emptied = before.stored().rows() == 0 ? doubtedLosses(pending, before) : List.of();
+            if (emptied.isEmpty()) {
+                pending.put(Links.inherit(pending, version, before));
+            } else {
+                joinLine(pending, version, emptied);
+            }
             return withEarlierLosses(pending, version, edited.get());
         }
         // A path that has several versions was asked about before.

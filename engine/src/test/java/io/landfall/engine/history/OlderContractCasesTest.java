@@ -187,11 +187,52 @@ class OlderContractCasesTest {
     }
 
     @Test
-    void asksApartAboutAnOverwrittenMonthAndAShorterEdit(@TempDir Path root) throws Exception {
+    void reinstatesAVersionOfRelease11InPlaceOfItsEdit(@TempDir Path root) throws Exception {
         SmallDataset data = new SmallDataset(root, "day,amount", "reading: ask");
+        String first = data.putBeforeUpgrade("a.csv", "2026-03-01,1");
+        data.putBeforeUpgrade("a.csv", "2026-03-01,5");
+        data.upgrade();
+        data.commit(new Step.Restore(first));
+        assertThat(data.counting()).containsExactly("2026-03-01,1");
+    }
+
+    @Test
+    void offersNoDamagedEditOfRelease11(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
+        data.damage(data.putBeforeUpgrade("a.csv", "1,1"));
+        String edit = data.putBeforeUpgrade("a.csv", "1,5");
+        data.upgrade();
+        assertThat(data.status(edit)).isEqualTo(FileStatus.COUNTS);
+    }
+
+    @Test
+    void keepsEachKeyOfAWindowWithoutTimesByOneAnswer(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
+        String last = data.adopt(
+                "a.csv",
+                IntStream.of(1, 4, 7, 10, 13)
+                        .mapToObj(first -> keys(first, first + 9))
+                        .toList());
+        data.answer(last, data.advice(last));
+        assertThat(data.counting()).containsExactlyInAnyOrderElementsOf(keys(1, 22));
+        assertThat(data.state.doubted()).isEmpty();
+    }
+
+    private static List<String> keys(int first, int last) {
+        return IntStream.rangeClosed(first, last).mapToObj(id -> id + "," + id).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"reading: ask, a.csv, false", "reading: ask, a.csv, true", "delivery: [day], b.csv, false"})
+    void asksApartAboutAnOverwrittenMonthAndAShorterEdit(
+            String rule, String name, boolean wasEmptied, @TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", rule);
         data.put("a.csv", "2026-03-01,1");
+        if (wasEmptied) {
+            data.put("a.csv");
+        }
         data.put("a.csv", "2026-04-01,7", "2026-04-01,8", "2026-04-01,9");
-        String edit = data.put("a.csv", "2026-04-01,5", "2026-04-01,6");
+        String edit = data.put(name, "2026-04-01,5", "2026-04-01,6");
         data.answer(edit, data.advice(edit));
         data.answer(edit, data.advice(edit));
         assertThat(data.counting()).containsExactly("2026-03-01,1", "2026-04-01,5", "2026-04-01,6");

@@ -112,12 +112,21 @@ final class SmallDataset {
     /** Stores the contents of one name in turn as release 1.1 did, and upgrades. Returns the id of the last. */
     String adopt(String name, List<List<String>> contents) throws Exception {
         for (List<String> rows : contents) {
-            Version version = store(name, "", rows);
-            Adoption.fold(state, List.of(entries.get(entries.size() - 1)), Instant.EPOCH, entry -> version.facts());
+            putBeforeUpgrade(name, rows.toArray(String[]::new));
             clock = clock.minusSeconds(120); // times of modification had no say there
         }
-        commit(new Step.Recompare(Map.of()), Change.Kind.ADOPTION);
+        upgrade();
         return state.place(FileRef.idOf("sales", name)).orElseThrow().version();
+    }
+
+    String putBeforeUpgrade(String name, String... rows) throws IOException {
+        Version version = store(name, "", List.of(rows));
+        Adoption.fold(state, List.of(entries.get(entries.size() - 1)), Instant.EPOCH, entry -> version.facts());
+        return version.id();
+    }
+
+    void upgrade() throws Exception {
+        commit(new Step.Recompare(Map.of()), Change.Kind.ADOPTION);
     }
 
     void reprocess(String id, String sender) throws Exception {
@@ -135,7 +144,7 @@ final class SmallDataset {
         tables.seal(List.of(entry));
         entries.add(entry);
         lines.put(file, rows);
-        parts.put(file.key(), root.resolve(entry.parts(Part.Kind.CURATED).get(0).path()));
+        entry.parts(Part.Kind.CURATED).forEach(part -> parts.putIfAbsent(file.key(), root.resolve(part.path())));
         StoredVersionRows stored = new StoredVersionRows(tables.hdfs(), rules);
         Optional<Span> span = stored.span(Version.Stored.of(entry));
         return Version.of(
