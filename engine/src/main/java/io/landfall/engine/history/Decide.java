@@ -260,16 +260,9 @@ public final class Decide {
         for (Version ended : pending.all(version ->
                 version.status() == Status.EDITED || (version.status() == Status.REPLACED && rules.hasDeliveries()))) {
             Optional<Version> counting = Interventions.inPlaceOf(pending, ended);
-            Optional<Finding> loss = counting.isPresent()
-                    ? succession
-                            .relate(pending.get(ended.decision().successor()), ended)
-                            .loss()
-                    : Optional.empty();
+            Optional<Finding> loss = counting.isPresent() ? succession.lossAtUpgrade(pending, ended) : Optional.empty();
             counting.ifPresent(any -> paths.add(ended.path()));
-            // A damaged edit would look like other rows under a known name.
-            if (loss.isPresent()
-                    && !rows.isDamaged(ended)
-                    && !rows.isDamaged(pending.get(ended.decision().successor()))) {
+            if (loss.isPresent()) {
                 pending.put(ended.with(ended.decision()
                         .to(
                                 ended.status() == Status.EDITED ? Status.OVERWRITTEN : Status.REPLACED,

@@ -301,7 +301,7 @@ final class Doubts {
                 // Beside a repetition, the answer is about that; a shorter edit still replaces the version before.
                 displacement.set(fork, other.id(), Status.REPLACED, open.id());
             } else if (Revival.laterEdit(other, others).isPresent()
-                    && !(answer == Answer.UPDATE && revival.isUndatedWindow(other, others))) {
+                    && !(answer == Answer.UPDATE && !rules.key().isEmpty() && revival.isUndatedWindow(other, others))) {
                 earlierEdits.add(other);
             } else {
                 kept.add(other);

@@ -71,7 +71,7 @@ final class Revival {
                 .max(Version.BY_TURN);
     }
 
-    /** Without a span, a version has moved on if its next edit also brings many new rows. */
+    /** Without a span, a version has moved on if its next edit also brings many new keys. */
     boolean isUndatedWindow(Version version, List<Version> others) throws IOException {
         Optional<Version> next = others.stream()
                 .filter(other -> areOneFile(other, version) && Version.BY_TURN.compare(other, version) > 0)

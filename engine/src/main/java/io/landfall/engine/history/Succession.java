@@ -195,6 +195,33 @@ final class Succession {
         return withEarlierLosses(pending, version, relations.get(0));
     }
 
+    /**
+     * What its first comparable successor lacks of an ended version. A damaged edit would look like other rows under a known name.
+     *
+     * @param ended its successors lead to an accepted version
+     */
+    Optional<Finding> lossAtUpgrade(Pending pending, Version ended) throws IOException {
+        Version next = ended;
+        while (next.status() != Status.ACCEPTED) {
+            next = pending.get(next.decision().successor());
+            Optional<Finding> loss = relate(next, ended).loss();
+            if (!mayShareTime(next, ended) || !(rows.isDamaged(next) || rows.isDamaged(ended))) {
+                return loss;
+            }
+            if (rows.isDamaged(ended)) {
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean mayShareTime(Version one, Version other) {
+        return one.facts()
+                .span()
+                .flatMap(span -> other.facts().span().map(span::overlaps))
+                .orElse(true);
+    }
+
     /** Earlier releases did not record which versions of a path are edits of each other. */
     void findEdits(Pending pending, String path) throws IOException {
         List<Version> earlier = new ArrayList<>();
@@ -210,18 +237,15 @@ final class Succession {
     /** Puts a version into the line of the last ended one that it edits, so that the two don't come back together. */
     private void joinLine(Pending pending, Version version, List<Version> ended) throws IOException {
         if (!version.decision().line().equals(version.id())
-                || !version.decision().links().isEmpty()
-                || pending.mayBeLinked(version.id())) {
+                || version.decision().links().stream().anyMatch(link -> link.answer() != Answer.STORE)
+                || (version.status() != Status.WAITING && pending.mayBeLinked(version.id()))) {
             return;
         }
         List<Version> candidates = ended.stream()
                 .filter(other -> other.status() == Status.EDITED || other.status() == Status.OVERWRITTEN)
                 .filter(other ->
                         other.path().equals(version.path()) && other.stored().rows() > 0)
-                .filter(other -> version.facts()
-                        .span()
-                        .flatMap(span -> other.facts().span().map(span::overlaps))
-                        .orElse(true))
+                .filter(other -> mayShareTime(version, other) && !isFurther(version, other))
                 .sorted(Version.BY_TURN.reversed())
                 .limit(MAX_CANDIDATES)
                 .toList();

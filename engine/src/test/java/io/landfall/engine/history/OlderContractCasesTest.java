@@ -206,6 +206,17 @@ class OlderContractCasesTest {
     }
 
     @Test
+    void offersWhatRelease11OverwroteBeforeADamagedEdit(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
+        data.putBeforeUpgrade("a.csv", "1,1");
+        data.damage(data.putBeforeUpgrade("a.csv", "1,5"));
+        String other = data.putBeforeUpgrade("a.csv", "2,7");
+        data.upgrade();
+        data.answer(other, Answer.ADD);
+        assertThat(data.counting()).containsExactly("1,1", "2,7");
+    }
+
+    @Test
     void keepsEachKeyOfAWindowWithoutTimesByOneAnswer(@TempDir Path root) throws Exception {
         SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
         String last = data.adopt(
