@@ -253,10 +253,11 @@ final class Doubts {
     }
 
     private static Message text(Case open, long doubled, boolean asksMore, List<Closing.Move> moves) {
-        List<Message> reasons = new ArrayList<>(
-                open.findings().stream().limit(MAX_REASONS).map(Finding::text).toList());
-        if (open.findings().size() > MAX_REASONS) {
-            reasons.add(Message.of("doubt.more").with("count", open.findings().size() - MAX_REASONS));
+        List<Message> all =
+                open.findings().stream().map(Finding::text).distinct().toList();
+        List<Message> reasons = new ArrayList<>(all.stream().limit(MAX_REASONS).toList());
+        if (all.size() > MAX_REASONS) {
+            reasons.add(Message.of("doubt.more").with("count", all.size() - MAX_REASONS));
         }
         if (doubled > 0) {
             reasons.add(Message.of("doubt.unpaired").with("rows", doubled));

@@ -293,6 +293,7 @@ class OlderContractCasesTest {
         data.put("sales.csv", "2026-03-01,1", "2026-03-01,2");
         String march = data.put("sales.csv", "2026-03-01,5");
         String april = data.put("sales.csv", "2026-04-01,7");
+        assertThat(data.doubt(april).text().english()).containsOnlyOnce("has other rows");
         data.answer(april, data.advice(april));
         assertThat(data.counting()).containsExactly("2026-03-01,5", "2026-04-01,7");
         assertThat(data.status(march)).isEqualTo(FileStatus.AMBER);
