@@ -43,6 +43,7 @@ public final class KafkaBroker implements AutoCloseable {
                 advertised.listeners=PLAINTEXT://127.0.0.1:%1$d%4$s
                 controller.listener.names=CONTROLLER
                 log.dirs=%3$s
+                log.cleaner.dedupe.buffer.size=8388608
                 offsets.topic.num.partitions=1
                 offsets.topic.replication.factor=1
                 transaction.state.log.num.partitions=1
