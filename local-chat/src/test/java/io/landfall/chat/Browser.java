@@ -18,8 +18,8 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
-import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriver;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -167,9 +167,12 @@ public final class Browser implements AutoCloseable {
                 + driver.executeScript("return document.body?.innerText.replace(/\\s+/g, ' ').slice(0, 1500)");
     }
 
-    /** A page may change while it is looked at. */
+    /**
+     * A page may change while it is looked at. Chromium reports that as a stale element, or during a navigation as an unknown
+     * error. An error that lasts is the cause of the timeout.
+     */
     private FluentWait<WebDriver> patiently() {
-        return new WebDriverWait(driver, PATIENCE, BETWEEN_LOOKS).ignoring(StaleElementReferenceException.class);
+        return new WebDriverWait(driver, PATIENCE, BETWEEN_LOOKS).ignoring(WebDriverException.class);
     }
 
     /** All elements that match now. */
