@@ -247,31 +247,10 @@ public final class Decide {
             displacement.recalculate(pending, version);
         }
         if (isAdoption) {
-            findLostRows(pending);
+            new ReleasedOverwrites(rules, rows, succession, pending).compare();
         }
         for (Version version : accepted) {
             admission.review(pending, version.id(), Map.of());
-        }
-    }
-
-    /** Earlier releases overwrote by name and by delivery without comparing rows. */
-    private void findLostRows(Pending pending) throws IOException {
-        Set<String> paths = new LinkedHashSet<>();
-        for (Version ended : pending.all(version ->
-                version.status() == Status.EDITED || (version.status() == Status.REPLACED && rules.hasDeliveries()))) {
-            Optional<Version> counting = Interventions.inPlaceOf(pending, ended);
-            Optional<Finding> loss = counting.isPresent() ? succession.lossAtUpgrade(pending, ended) : Optional.empty();
-            counting.ifPresent(any -> paths.add(ended.path()));
-            if (loss.isPresent()) {
-                pending.put(ended.with(ended.decision()
-                        .to(
-                                ended.status() == Status.EDITED ? Status.OVERWRITTEN : Status.REPLACED,
-                                counting.orElseThrow().id())));
-                Doubts.note(pending, counting.orElseThrow().id(), List.of(loss.get()));
-            }
-        }
-        for (String path : paths) {
-            succession.findEdits(pending, path);
         }
     }
 

@@ -22,9 +22,6 @@ import java.util.Set;
 final class Succession {
     private static final int TENTH = 10;
 
-    /** A name may have been overwritten daily for years, and each candidate costs a comparison. */
-    private static final int MAX_CANDIDATES = 3;
-
     private final Rules rules;
     private final VersionRows rows;
     private final Displacement displacement;
@@ -195,68 +192,43 @@ final class Succession {
         return withEarlierLosses(pending, version, relations.get(0));
     }
 
-    /**
-     * What its first comparable successor lacks of an ended version. A damaged edit would look like other rows under a known name.
-     *
-     * @param ended its successors lead to an accepted version
-     */
-    Optional<Finding> lossAtUpgrade(Pending pending, Version ended) throws IOException {
-        Version next = ended;
-        while (next.status() != Status.ACCEPTED) {
-            next = pending.get(next.decision().successor());
-            Optional<Finding> loss = relate(next, ended).loss();
-            if (!mayShareTime(next, ended) || !(rows.isDamaged(next) || rows.isDamaged(ended))) {
-                return loss;
-            }
-            if (rows.isDamaged(ended)) {
-                break;
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static boolean mayShareTime(Version one, Version other) {
+    static boolean mayShareTime(Version one, Version other) {
         return one.facts()
                 .span()
                 .flatMap(span -> other.facts().span().map(span::overlaps))
                 .orElse(true);
     }
 
-    /** Earlier releases did not record which versions of a path are edits of each other. */
-    void findEdits(Pending pending, String path) throws IOException {
-        List<Version> earlier = new ArrayList<>();
-        for (Version version : pending.at(path).stream().sorted(Version.BY_TURN).toList()) {
-            if (Set.of(Status.ACCEPTED, Status.EDITED, Status.OVERWRITTEN, Status.REPLACED)
-                    .contains(version.status())) {
-                joinLine(pending, version, earlier);
-                earlier.add(pending.get(version.id()));
+    /** Puts a version into the line of the last ended one that it edits, so that the two don't come back together. */
+    private void joinLine(Pending pending, Version version, List<Version> ended) throws IOException {
+        for (Version before : editable(pending, version, ended)) {
+            if (relate(version, before).isEdit()) {
+                join(pending, version, before);
+                return;
             }
         }
     }
 
-    /** Puts a version into the line of the last ended one that it edits, so that the two don't come back together. */
-    private void joinLine(Pending pending, Version version, List<Version> ended) throws IOException {
+    static void join(Pending pending, Version edit, Version before) {
+        if (Interventions.sameLine(pending, before).isEmpty()) {
+            pending.put(Links.inherit(pending, edit, before));
+        }
+    }
+
+    /** The ended versions whose line a version might join, the last first. None if an answer refers to its own line. */
+    List<Version> editable(Pending pending, Version version, List<Version> ended) {
         if (!version.decision().line().equals(version.id())
                 || version.decision().links().stream().anyMatch(link -> link.answer() != Answer.STORE)
                 || (version.status() != Status.WAITING && pending.mayBeLinked(version.id()))) {
-            return;
+            return List.of();
         }
-        List<Version> candidates = ended.stream()
+        return ended.stream()
                 .filter(other -> other.status() == Status.EDITED || other.status() == Status.OVERWRITTEN)
                 .filter(other ->
                         other.path().equals(version.path()) && other.stored().rows() > 0)
                 .filter(other -> mayShareTime(version, other) && !isFurther(version, other))
                 .sorted(Version.BY_TURN.reversed())
-                .limit(MAX_CANDIDATES)
                 .toList();
-        for (Version before : candidates) {
-            if (relate(version, before).isEdit()) {
-                if (Interventions.sameLine(pending, before).isEmpty()) {
-                    pending.put(Links.inherit(pending, version, before));
-                }
-                return;
-            }
-        }
     }
 
     /** An open doubt about lost rows passes to the successor. */
