@@ -44,7 +44,8 @@ services:
     command: [jobmanager]
     environment:
       <<: *settings
-      FLINK_ENV_JAVA_OPTS: -XX:TieredStopAtLevel=1
+      # With passive connections, two processes that call each other at the same moment can stay deaf to each other.
+      FLINK_ENV_JAVA_OPTS: -XX:TieredStopAtLevel=1 -Dpekko.remote.classic.use-passive-connections=off
     # The swarm resolves its name only after a check has passed.
     healthcheck: {interval: 2s, retries: 30}
     deploy:
@@ -65,7 +66,7 @@ services:
       - {type: tmpfs, target: /tmp}
     environment:
       <<: *settings
-      FLINK_ENV_JAVA_OPTS: -Djava.io.tmpdir=/data/tmp
+      FLINK_ENV_JAVA_OPTS: -Djava.io.tmpdir=/data/tmp -Dpekko.remote.classic.use-passive-connections=off
     deploy:
       mode: global
       endpoint_mode: dnsrr

@@ -45,6 +45,12 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
     /** Each process has two actor systems, whose timers would wake up a hundred times a second. */
     public static final String TIMER_TICK = "-Dpekko.scheduler.tick-duration=200ms";
 
+    /**
+     * Each process writes only to connections that it has opened. Otherwise two that call each other at the same moment, as after a
+     * restart of one, can choose different connections and discard each other's messages for good.
+     */
+    public static final String OWN_CONNECTIONS = "-Dpekko.remote.classic.use-passive-connections=off";
+
     /** These timers serve Pekko's own watch of remote actors. Flink does not use it: it has its heartbeats. */
     private static final String SLOW_TIMERS = " -Dpekko.remote.classic.system-message-ack-piggyback-timeout=30s"
             + " -Dpekko.remote.classic.resend-interval=60s"
@@ -66,12 +72,6 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
      * @param data its exchange of rows with other TaskManagers
      */
     public record Ports(int rest, int jobManager, int blob, int taskManager, int data) {}
-
-    /** The same cluster with its TaskManager's RPC at another port. */
-    public FlinkCluster withTaskManagerAt(int port) {
-        return new FlinkCluster(
-                hdfs, slots, new Ports(ports.rest(), ports.jobManager(), ports.blob(), port, ports.data()));
-    }
 
     /** Writes {@code config.yaml}. */
     public void writeConfiguration(Path folder) throws IOException {

@@ -4,7 +4,6 @@ import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.Connections;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.local.flink.FlinkCluster;
-import io.landfall.local.process.FreePorts;
 import io.landfall.local.process.Probe;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.ProcessTable;
@@ -39,7 +38,7 @@ final class JobProcesses {
                 .jvm(ProcessDefaults.SMALL)
                 .jvm("@" + settings.home().jdkOpenings("flink"))
                 .jvm(cluster.jobManagerJvm())
-                .jvm(FlinkCluster.TIMER_TICK)
+                .jvm(FlinkCluster.TIMER_TICK, FlinkCluster.OWN_CONNECTIONS)
                 .jvm("-Dlog.file=" + table.log("jobmanager"))
                 .environment(settings.forParts())
                 .listens(
@@ -69,33 +68,20 @@ final class JobProcesses {
                 .jvm(cluster.taskManagerJvm())
                 // The dictionaries of hundreds of columns are read at random, which is faster with large pages.
                 .jvm("-XX:+UseTransparentHugePages")
-                .jvm(FlinkCluster.TIMER_TICK, defaults.onlyRowsOptimised())
+                .jvm(FlinkCluster.TIMER_TICK, FlinkCluster.OWN_CONNECTIONS, defaults.onlyRowsOptimised())
                 .jvm("-Dlog.file=" + table.log("taskmanager"))
                 .environment(Map.of(ProcessDefaults.ARENAS, Integer.toString(2 * settings.parallelism())))
                 .environment(settings.forParts())
                 .listens(settings.port(Setting.PORT_TASKMANAGER_RPC), settings.port(Setting.PORT_TASKMANAGER_DATA))
                 .probe(Probe.taskManager(settings.port(Setting.PORT_FLINK)))
                 .prepare(() -> {
-                    afterAnAccident(cluster).writeConfiguration(defaults.folder("taskmanager"));
+                    cluster.writeConfiguration(defaults.folder("taskmanager"));
                     Files.writeString(startedAs, resourceId);
                     defaults.hdfsStorage().writeClientConfiguration(defaults.folder("taskmanager"));
                 })
                 .readyWhen(
                         process -> connections.flink().checkTaskManager(Files.readString(startedAs)),
                         ProcessDefaults.START_TIMEOUT);
-    }
-
-    /**
-     * A TaskManager that was killed is followed by one at another port: the JobManager still tries the old one, and two
-     * that connect to each other at the same time can end up each reading from the connection that the other closed, until the TaskManager ends itself after five minutes.
-     */
-    private FlinkCluster afterAnAccident(FlinkCluster cluster) throws IOException {
-        if (!table.died("taskmanager")) {
-            return cluster;
-        }
-        try (FreePorts ports = new FreePorts()) {
-            return cluster.withTaskManagerAt(ports.next());
-        }
     }
 
     /** Starts the job whenever there is none, and other releases of it on command. */
