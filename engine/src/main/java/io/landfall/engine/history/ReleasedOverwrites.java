@@ -4,8 +4,8 @@ import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Version;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +19,11 @@ import java.util.Set;
 final class ReleasedOverwrites {
     /** A name may have been overwritten daily for years. Versions further back are compared only if they have something in common. */
     private static final int ALWAYS_COMPARED = 3;
+
+    /** Without a key, no index finds an edit that changed every row. So many rows of a name are compared in search of one. */
+    private static final long MAX_COMPARED_ROWS = 50_000_000;
+    /** What a comparison costs beside its rows, in rows. */
+    private static final long OVERHEAD_ROWS = 5_000;
 
     private static final Set<Status> ONCE_ACCEPTED =
             Set.of(Status.ACCEPTED, Status.EDITED, Status.OVERWRITTEN, Status.REPLACED);
@@ -79,11 +84,15 @@ final class ReleasedOverwrites {
     }
 
     private void findEdits(String path) throws IOException {
+        long cost = pending.at(path).stream()
+                .mapToLong(version -> version.stored().rows() + OVERHEAD_ROWS)
+                .sum();
+        long reach = Math.max(ALWAYS_COMPARED, rules.key().isEmpty() ? MAX_COMPARED_ROWS / cost : 0);
         List<Version> earlier = new ArrayList<>();
         for (Version version : pending.at(path).stream().sorted(Version.BY_TURN).toList()) {
             if (ONCE_ACCEPTED.contains(version.status())) {
                 List<Version> candidates = succession.editable(pending, version, earlier);
-                int near = Math.min(ALWAYS_COMPARED, candidates.size());
+                int near = (int) Math.min(reach, candidates.size());
                 Optional<Version> edited = firstEdited(version, candidates.subList(0, near));
                 if (edited.isEmpty() && near < candidates.size()) {
                     edited = firstEdited(version, related(version, candidates.subList(near, candidates.size())));
@@ -104,17 +113,26 @@ final class ReleasedOverwrites {
         return Optional.empty();
     }
 
-    /** Those with the version's span, or with one of its rows or keys. */
+    /** Those with the version's span, and the few that share the largest part of their rows or keys with it. */
     private List<Version> related(Version version, List<Version> candidates) throws IOException {
         Map<String, Version> byId = new HashMap<>();
         candidates.forEach(each -> byId.put(each.id(), each));
-        Set<String> sharing = new HashSet<>();
-        rows.find(version, rules.pairs(), id -> Optional.ofNullable(byId.get(id)), Integer.MAX_VALUE)
-                .forEach(shared -> sharing.add(shared.other()));
+        List<String> sharing =
+                rows.find(version, rules.pairs(), id -> Optional.ofNullable(byId.get(id)), Integer.MAX_VALUE).stream()
+                        .sorted(Comparator.comparingDouble(shared -> -part(version, shared)))
+                        .limit(ALWAYS_COMPARED)
+                        .map(VersionRows.Shared::other)
+                        .toList();
         return candidates.stream()
                 .filter(other -> sharing.contains(other.id())
                         || (other.facts().span().isPresent()
                                 && other.facts().span().equals(version.facts().span())))
                 .toList();
+    }
+
+    private double part(Version version, VersionRows.Shared shared) {
+        long fewer = Math.min(
+                version.stored().rows(), pending.get(shared.other()).stored().rows());
+        return (double) shared.theirs().size() / fewer;
     }
 }

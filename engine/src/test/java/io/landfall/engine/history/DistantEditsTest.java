@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.history.Doubt.Answer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,7 +28,7 @@ class DistantEditsTest {
     })
     void bringsBackOnlyTheLaterOfTwoEdits(String label, Answer answer, boolean isAdopted) throws Exception {
         SmallDataset data = new SmallDataset(root, label + ",amount", "reading: ask");
-        List<List<String>> contents = new ArrayList<>(List.of(List.of("1,1", "2,2", "3,3")));
+        List<List<String>> contents = new ArrayList<>(List.of(List.of("0,0", "1,1", "2,2", "3,3")));
         contents.addAll(singleRows(4, 8));
         contents.addAll(List.of(List.of("1,1", "2,2", "3,30"), List.of("9,9")));
         if (isAdopted) {
@@ -44,10 +45,41 @@ class DistantEditsTest {
     }
 
     @Test
+    void findsAnEditOfRelease11ThatChangedEveryRowWithoutAKey() throws Exception {
+        SmallDataset data = new SmallDataset(root, "shop,item,amount", "reading: ask");
+        String last = data.adopt(
+                "a.csv",
+                List.of(
+                        List.of("north,tea,1", "north,jam,2"),
+                        List.of("a,b,3"),
+                        List.of("c,d,4"),
+                        List.of("e,f,5"),
+                        List.of("north,tea,10", "north,jam,20"),
+                        List.of("x,y,9")));
+        data.answer(last, Answer.ADD);
+        assertThat(data.counting()).containsExactly("a,b,3", "c,d,4", "e,f,5", "north,jam,20", "north,tea,10", "x,y,9");
+    }
+
+    @Test
+    void takesNoSnapshotOfRelease11ForAnEditOfAnotherDay() throws Exception {
+        SmallDataset data = new SmallDataset(root, "id,amount", "series: snapshots");
+        String first = data.putBeforeUpgrade("a.csv", "1,1");
+        data.clock = data.clock.plus(Duration.ofDays(1));
+        data.putBeforeUpgrade("a.csv", "1,5");
+        data.upgrade();
+        data.commit(new Step.Restore(first));
+        assertThat(data.counting()).containsExactly("1,1", "1,5");
+    }
+
+    @Test
     void comparesEachVersionOfRelease11WithOnlyAFewOthers() throws Exception {
         SmallDataset data = new SmallDataset(root, "id,amount", "reading: ask");
-        data.adopt("a.csv", singleRows(1, 30));
-        assertThat(data.calls).filteredOn("effect"::equals).hasSizeLessThan(30 * 8);
+        data.adopt(
+                "a.csv",
+                IntStream.rangeClosed(1, 40)
+                        .mapToObj(day -> List.of("0,0", 2 * day + ",1", 2 * day + 1 + ",1"))
+                        .toList());
+        assertThat(data.calls).filteredOn("effect"::equals).hasSizeLessThan(40 * 39 / 2);
     }
 
     @Test
