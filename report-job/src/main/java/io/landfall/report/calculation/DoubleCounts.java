@@ -1,23 +1,33 @@
 package io.landfall.report.calculation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.poi.ss.SpreadsheetVersion;
 import org.apache.poi.ss.formula.WorkbookEvaluator;
 import org.apache.poi.ss.formula.eval.NumberEval;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellReference;
 import org.apache.poi.xssf.usermodel.XSSFCell;
 
-/** Finds totals over a calculated range, as of {@code OFFSET}, that has both a subtotal and cells which that subtotal adds. */
+/** Finds totals over a whole column or a calculated range, as of {@code OFFSET}, that has both a subtotal and cells which that subtotal adds. */
 final class DoubleCounts {
+    private static final Set<String> CONDITIONAL = Set.of("SUMIF", "SUMIFS", "AVERAGEIF", "AVERAGEIFS");
+
     private final WorkbookEvaluator evaluator;
     private final List<Subtotal> subtotals;
 
     /** A sum of cells in its own column. */
     private record Subtotal(XSSFCell cell, String function, List<Term.Area> parts) {
+        CellRangeAddress address() {
+            return CellRangeAddress.valueOf(cell.getReference());
+        }
+
         boolean isTwiceIn(Term.Area range) {
             return range.sheet().equals(cell.getSheet())
                     && range.cells().isInRange(cell)
@@ -51,17 +61,20 @@ final class DoubleCounts {
                 : Optional.empty();
     }
 
-    /** The function that counts twice. A total that is halved or reduced may allow for its subtotals. */
+    /** The function that counts twice. A total that is reduced may allow for its subtotals. */
     Optional<String> in(Term term, XSSFCell cell) {
         List<Term> arguments = term.arguments();
-        if (subtotals.isEmpty() || halves(term)) {
+        if (subtotals.isEmpty() || mayAllowForSubtotals(term, cell)) {
             return Optional.empty();
         }
         if (isTotal(term)
                 && arguments.stream()
-                        .filter(Term::isCalculatedRange)
+                        .filter(DoubleCounts::hasAllRows)
                         .flatMap(argument -> area(argument, cell).stream())
                         .anyMatch(range -> countedBy(term).anyMatch(subtotal -> subtotal.isTwiceIn(range)))) {
+            return Optional.of(term.operation());
+        }
+        if (matchesTwice(term, cell)) {
             return Optional.of(term.operation());
         }
         return arguments.stream()
@@ -70,19 +83,79 @@ final class DoubleCounts {
                 .findFirst();
     }
 
+    /** Filling a form takes the subtotals out of other ranges. */
+    private static boolean hasAllRows(Term range) {
+        return range.isCalculatedRange()
+                || range.area()
+                        .filter(area -> area.shape().get(0) >= SpreadsheetVersion.EXCEL97.getMaxRows())
+                        .isPresent();
+    }
+
+    /** Whether the criteria of a sum let both a subtotal and some of its cells through. */
+    private boolean matchesTwice(Term term, XSSFCell cell) {
+        if (!CONDITIONAL.contains(term.operation()) || term.arguments().size() < 2) {
+            return false;
+        }
+        // In the order of SUMIFS: what is added, then pairs of a range and its criterion.
+        List<Term> arguments = new ArrayList<>(term.arguments());
+        if (term.operation().endsWith("IF")) {
+            arguments.add(0, arguments.size() > 2 ? arguments.remove(2) : arguments.get(0));
+        }
+        Optional<Term.Area> added = hasAllRows(arguments.get(0)) ? area(arguments.get(0), cell) : Optional.empty();
+        return added.filter(range -> subtotals.stream()
+                        .filter(subtotal ->
+                                subtotal.isTwiceIn(range) && adds(arguments, range, subtotal.address(), cell))
+                        .flatMap(subtotal -> subtotal.parts().stream())
+                        .anyMatch(part -> adds(arguments, range, part.cells(), cell)))
+                .isPresent();
+    }
+
+    /** Whether {@code SUMIFS} takes anything from a part of one column of its range. */
+    private boolean adds(List<Term> arguments, Term.Area range, CellRangeAddress part, XSSFCell cell) {
+        CellRangeAddress all = range.cells();
+        int top = Math.max(part.getFirstRow(), all.getFirstRow());
+        int height = Math.min(part.getLastRow(), all.getLastRow()) - top + 1;
+        String window = "," + (top - all.getFirstRow()) + "," + (part.getFirstColumn() - all.getFirstColumn()) + ","
+                + height + ",1)";
+        String sum = IntStream.range(0, arguments.size())
+                .mapToObj(index -> index == 0 || index % 2 == 1
+                        ? "OFFSET(" + arguments.get(index).text() + window
+                        : arguments.get(index).text())
+                .collect(Collectors.joining(",", "SUMIFS(", ")"));
+        return height > 0 && number("SIGN", Term.of(sum), cell) != 0;
+    }
+
     private Stream<Subtotal> countedBy(Term total) {
         return subtotals.stream()
                 .filter(subtotal ->
                         subtotal.function().equals("SUM") || !total.operation().equals("SUBTOTAL"));
     }
 
-    private static boolean halves(Term term) {
+    /** Such as {@code SUM(B:B)/2}, {@code B2/SUM(B:B)*2}, {@code SUM(B:B)/SUM(C:C)} and {@code SUM(B:B)=0}. */
+    private boolean mayAllowForSubtotals(Term term, XSSFCell cell) {
+        List<Term> sides = term.arguments();
         return switch (term.operation()) {
-            case "/" -> term.arguments().get(1).text().equals("2");
+            case "/" ->
+                isLevels(sides.get(1))
+                        || multipliesByLevels(sides.get(0))
+                        || sides.stream().allMatch(side -> in(side, cell).isPresent());
             case "*" ->
-                term.arguments().stream().anyMatch(factor -> factor.text().equals("0.5"));
+                sides.stream()
+                        .anyMatch(side -> side.text().equals("0.5")
+                                || (side.operation().equals("/") && multipliesByLevels(term)));
+            case "=", "<>", "<", ">" ->
+                sides.stream().anyMatch(side -> side.text().equals("0") || multipliesByLevels(side));
             default -> false;
         };
+    }
+
+    /** A column has each value twice with subtotals, and once more with each further level of them. */
+    private static boolean isLevels(Term number) {
+        return number.text().matches("[234]");
+    }
+
+    private static boolean multipliesByLevels(Term term) {
+        return term.operation().equals("*") && term.arguments().stream().anyMatch(DoubleCounts::isLevels);
     }
 
     private static boolean isTotal(Term term) {
@@ -96,6 +169,9 @@ final class DoubleCounts {
 
     /** Empty if the term gives no range of the workbook. */
     private Optional<Term.Area> area(Term range, XSSFCell cell) {
+        if (range.area().isPresent()) {
+            return range.area();
+        }
         int sheet = number("_xlfn.SHEET", range, cell) - 1;
         int top = number("ROW", range, cell) - 1;
         int left = number("COLUMN", range, cell) - 1;

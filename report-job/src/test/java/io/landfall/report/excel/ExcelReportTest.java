@@ -185,6 +185,11 @@ class ExcelReportTest {
             SUM(Beside)+LARGE(Beside,2) | 130
             SUM(OFFSET(B2,0,0,2,1)) | 40
             SUM(OFFSET(B2,0,0,5,1))/2 | 100
+            SUM(B:B)/2 | 105
+            21/SUM(B:B)*2+2*21/SUM(B:B) | 0.4
+            IF(SUM(B:B)=0,0,SUMIF(A:A,"S*",B:B)/SUMIF(A:A,"South",B:B)) | 1
+            SUMIF(B:B,"<35") | 50
+            SUMIF(B:B,40) | 40
             SUM(Areas) | 110
             SUM(WithSubtotals)/2 | 100
             SUM(OFFSET(A2:A3,0,1))/2 | 100
@@ -322,6 +327,10 @@ class ExcelReportTest {
                 "AVERAGEIF(A2:A2,A1,OFFSET(A2,0,1,4))",
                 "SUM(Relative)",
                 "SUM(Growing)",
+                "SUM(B:B)",
+                "SUMIF(A:A,A1,B:B)",
+                "SUMIFS(B:B,A:A,A1,B:B,\">10\")",
+                "SUMIF(Growing,\">0\")",
                 "1+SUM(OFFSET(B2,0,0,ROWS(B2:B2),1))",
                 "SUM(INDIRECT(\"B2:B\"&ROW()-2))",
                 "SUM(B2:OFFSET(B4,-2,0))",
