@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One name is overwritten many times, and no time column tells which of its versions are edits of each other. */
+/** One name is overwritten many times, and it has no time column by which to find its edits. */
 class DistantEditsTest {
     @TempDir
     Path root;

@@ -132,11 +132,13 @@ public final class Calculation {
             return holds;
         });
         DoubleCounts counts = new DoubleCounts(terms, evaluator._getWorkbookEvaluator());
-        terms.forEach((cell, formula) -> counts.in(formula, cell).ifPresent(function -> {
-            throw new ReportRefusedException(Message.of("form.rows-between")
-                    .with("cell", places.apply(cell))
-                    .with("function", function));
-        }));
+        terms.forEach((cell, formula) -> counts.in(formula, cell)
+                .or(() -> counts.shownBy(formula, cell))
+                .ifPresent(function -> {
+                    throw new ReportRefusedException(Message.of("form.rows-between")
+                            .with("cell", places.apply(cell))
+                            .with("function", function));
+                }));
         // POI has defined a name for each function that it lacks.
         workbook.getAllNames().stream().skip(names).toList().forEach(workbook::removeName);
     }

@@ -1,16 +1,20 @@
 package io.landfall.report.calculation;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.poi.ss.SpreadsheetVersion;
 import org.apache.poi.ss.formula.WorkbookEvaluator;
+import org.apache.poi.ss.formula.eval.ErrorEval;
 import org.apache.poi.ss.formula.eval.NumberEval;
+import org.apache.poi.ss.formula.eval.ValueEval;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellReference;
 import org.apache.poi.xssf.usermodel.XSSFCell;
@@ -20,6 +24,7 @@ final class DoubleCounts {
     private static final Set<String> CONDITIONAL = Set.of("SUMIF", "SUMIFS", "AVERAGEIF", "AVERAGEIFS");
 
     private final WorkbookEvaluator evaluator;
+    private final Collection<Term> formulas;
     private final List<Subtotal> subtotals;
 
     /** A sum of cells in its own column. */
@@ -37,6 +42,7 @@ final class DoubleCounts {
 
     DoubleCounts(Map<XSSFCell, Term> formulas, WorkbookEvaluator evaluator) {
         this.evaluator = evaluator;
+        this.formulas = formulas.values();
         this.subtotals = formulas.entrySet().stream()
                 .flatMap(formula -> subtotal(formula.getKey(), formula.getValue()).stream())
                 .toList();
@@ -61,26 +67,50 @@ final class DoubleCounts {
                 : Optional.empty();
     }
 
-    /** The function that counts twice. A total that is reduced may allow for its subtotals. */
+    /** The function that counts twice. A total that is halved or reduced may allow for its subtotals. */
     Optional<String> in(Term term, XSSFCell cell) {
         List<Term> arguments = term.arguments();
-        if (subtotals.isEmpty() || mayAllowForSubtotals(term, cell)) {
+        if (subtotals.isEmpty() || halves(term)) {
             return Optional.empty();
         }
-        if (isTotal(term)
-                && arguments.stream()
-                        .filter(DoubleCounts::hasAllRows)
-                        .flatMap(argument -> area(argument, cell).stream())
-                        .anyMatch(range -> countedBy(term).anyMatch(subtotal -> subtotal.isTwiceIn(range)))) {
-            return Optional.of(term.operation());
-        }
-        if (matchesTwice(term, cell)) {
+        if (addsTwice(term, cell, Term::isCalculatedRange)) {
             return Optional.of(term.operation());
         }
         return arguments.stream()
                 .skip(term.operation().equals("-") ? arguments.size() - 1 : 0)
                 .flatMap(argument -> in(argument, cell).stream())
                 .findFirst();
+    }
+
+    /**
+     * The function of a cell that just shows a doubled total, also of a whole column or by criteria. Forms allow for such totals
+     * in too many ways to judge one that is calculated with, here or in another cell.
+     */
+    Optional<String> shownBy(Term term, XSSFCell cell) {
+        if (Set.of("ROUND", "IFERROR").contains(term.operation())) {
+            return shownBy(term.arguments().get(0), cell);
+        }
+        boolean isDoubled = !subtotals.isEmpty()
+                && (addsTwice(term, cell, DoubleCounts::hasAllRows) || matchesTwice(term, cell))
+                && formulas.stream().noneMatch(formula -> names(formula, cell));
+        return isDoubled ? Optional.of(term.operation()) : Optional.empty();
+    }
+
+    private static boolean names(Term term, XSSFCell cell) {
+        return term.area()
+                        .filter(area -> area.sheet().equals(cell.getSheet())
+                                && area.cells().isInRange(cell)
+                                && area.shape().equals(Matrices.ONE_VALUE))
+                        .isPresent()
+                || term.arguments().stream().anyMatch(argument -> names(argument, cell));
+    }
+
+    private boolean addsTwice(Term term, XSSFCell cell, Predicate<Term> isChecked) {
+        return isTotal(term)
+                && term.arguments().stream()
+                        .filter(isChecked)
+                        .flatMap(argument -> area(argument, cell).stream())
+                        .anyMatch(range -> countedBy(term).anyMatch(subtotal -> subtotal.isTwiceIn(range)));
     }
 
     /** Filling a form takes the subtotals out of other ranges. */
@@ -103,11 +133,19 @@ final class DoubleCounts {
         }
         Optional<Term.Area> added = hasAllRows(arguments.get(0)) ? area(arguments.get(0), cell) : Optional.empty();
         return added.filter(range -> subtotals.stream()
-                        .filter(subtotal ->
-                                subtotal.isTwiceIn(range) && adds(arguments, range, subtotal.address(), cell))
-                        .flatMap(subtotal -> subtotal.parts().stream())
-                        .anyMatch(part -> adds(arguments, range, part.cells(), cell)))
-                .isPresent();
+                                .filter(subtotal ->
+                                        subtotal.isTwiceIn(range) && adds(arguments, range, subtotal.address(), cell))
+                                .flatMap(subtotal -> subtotal.parts().stream())
+                                .anyMatch(part -> adds(arguments, range, part.cells(), cell)))
+                        .isPresent()
+                && IntStream.iterate(2, index -> index < arguments.size(), index -> index + 2)
+                        .allMatch(index -> isReadRight(arguments.get(index), arguments.get(index - 1), cell));
+    }
+
+    /** POI reads some criteria differently from Excel. */
+    private boolean isReadRight(Term criterion, Term range, XSSFCell cell) {
+        ValueEval value = evaluate(criterion.text(), cell);
+        return area(range, cell).filter(area -> Criteria.agree(value, area)).isPresent();
     }
 
     /** Whether {@code SUMIFS} takes anything from a part of one column of its range. */
@@ -131,31 +169,13 @@ final class DoubleCounts {
                         subtotal.function().equals("SUM") || !total.operation().equals("SUBTOTAL"));
     }
 
-    /** Such as {@code SUM(B:B)/2}, {@code B2/SUM(B:B)*2}, {@code SUM(B:B)/SUM(C:C)} and {@code SUM(B:B)=0}. */
-    private boolean mayAllowForSubtotals(Term term, XSSFCell cell) {
-        List<Term> sides = term.arguments();
+    private static boolean halves(Term term) {
         return switch (term.operation()) {
-            case "/" ->
-                isLevels(sides.get(1))
-                        || multipliesByLevels(sides.get(0))
-                        || sides.stream().allMatch(side -> in(side, cell).isPresent());
+            case "/" -> term.arguments().get(1).text().equals("2");
             case "*" ->
-                sides.stream()
-                        .anyMatch(side -> side.text().equals("0.5")
-                                || (side.operation().equals("/") && multipliesByLevels(term)));
-            case "=", "<>", "<", ">" ->
-                sides.stream().anyMatch(side -> side.text().equals("0") || multipliesByLevels(side));
+                term.arguments().stream().anyMatch(factor -> factor.text().equals("0.5"));
             default -> false;
         };
-    }
-
-    /** A column has each value twice with subtotals, and once more with each further level of them. */
-    private static boolean isLevels(Term number) {
-        return number.text().matches("[234]");
-    }
-
-    private static boolean multipliesByLevels(Term term) {
-        return term.operation().equals("*") && term.arguments().stream().anyMatch(DoubleCounts::isLevels);
     }
 
     private static boolean isTotal(Term term) {
@@ -186,13 +206,16 @@ final class DoubleCounts {
 
     /** 0 if POI can't calculate it. */
     private int number(String function, Term range, XSSFCell cell) {
+        return evaluate(function + "(" + range.text() + ")", cell) instanceof NumberEval number
+                ? (int) number.getNumberValue()
+                : 0;
+    }
+
+    private ValueEval evaluate(String formula, XSSFCell cell) {
         try {
-            return evaluator.evaluate(function + "(" + range.text() + ")", new CellReference(cell))
-                            instanceof NumberEval number
-                    ? (int) number.getNumberValue()
-                    : 0;
+            return evaluator.evaluate(formula, new CellReference(cell));
         } catch (RuntimeException e) { // POI has no common type for what it lacks
-            return 0;
+            return ErrorEval.NA;
         }
     }
 }

@@ -186,8 +186,8 @@ class ExcelReportTest {
             SUM(OFFSET(B2,0,0,2,1)) | 40
             SUM(OFFSET(B2,0,0,5,1))/2 | 100
             SUM(B:B)/2 | 105
-            21/SUM(B:B)*2+2*21/SUM(B:B) | 0.4
-            IF(SUM(B:B)=0,0,SUMIF(A:A,"S*",B:B)/SUMIF(A:A,"South",B:B)) | 1
+            SUM(B:B)/2000 | 0.105
+            'SUM(B:B)||=A4/2' | '210||105'
             SUMIF(B:B,"<35") | 50
             SUMIF(B:B,40) | 40
             SUM(Areas) | 110
@@ -340,6 +340,12 @@ class ExcelReportTest {
         writeGroups("", "=" + formula);
 
         assertThatThrownBy(this::filled).hasMessageContainingAll("A4", "subtotals");
+    }
+
+    @Test
+    void leavesACriterionThatExcludesSubtotalsToLibreOffice() {
+        write(sheet, "чай|{{items.amount}}", "Итого|=SUM(B1:B1)|=SUMIF(A:A,\"<>итог*\",B:B)");
+        assertThatThrownBy(this::filled).hasMessageContaining("needs LibreOffice");
     }
 
     @Test
