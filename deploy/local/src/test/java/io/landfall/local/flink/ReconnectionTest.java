@@ -119,6 +119,7 @@ class ReconnectionTest {
         return null;
     }
 
+    @SuppressWarnings("try") // about the close() that it inherits
     private static final class Peer extends RpcEndpoint {
         Peer(RpcService service) {
             super(service, "peer");
