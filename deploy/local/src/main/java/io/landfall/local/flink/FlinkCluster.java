@@ -47,7 +47,7 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
 
     /**
      * Each process writes only to connections that it has opened. Otherwise two that call each other at the same moment, as after a
-     * restart of one, can choose different connections and discard each other's messages for good.
+     * restart of one, can choose different connections and discard all of each other's messages.
      */
     public static final String OWN_CONNECTIONS = "-Dpekko.remote.classic.use-passive-connections=off";
 

@@ -57,7 +57,7 @@ class ReconnectionTest {
                 connection.close();
             }
             killed.end();
-            Thread.sleep(LATENCY.toMillis());
+            Thread.sleep(LATENCY.toMillis()); // Pekko refuses calls to a lost peer for 50 ms
 
             Peer taskManager = start(system, toTaskManager, taskPort);
             try {
