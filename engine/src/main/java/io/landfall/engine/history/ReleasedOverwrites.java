@@ -17,13 +17,8 @@ import java.util.Set;
  * it doubts the lost rows, and records which versions are edits of each other.
  */
 final class ReleasedOverwrites {
-    /** A name may have been overwritten daily for years. Versions further back are compared only if they have something in common. */
+    /** A name may have been overwritten daily for years. With a key, versions further back are compared only if they have something in common. */
     private static final int ALWAYS_COMPARED = 3;
-
-    /** Without a key, no index finds an edit that changed every row. So many rows of a name are compared in search of one. */
-    private static final long MAX_COMPARED_ROWS = 50_000_000;
-    /** What a comparison costs beside its rows, in rows. */
-    private static final long OVERHEAD_ROWS = 5_000;
 
     private static final Set<Status> ONCE_ACCEPTED =
             Set.of(Status.ACCEPTED, Status.EDITED, Status.OVERWRITTEN, Status.REPLACED);
@@ -84,15 +79,13 @@ final class ReleasedOverwrites {
     }
 
     private void findEdits(String path) throws IOException {
-        long cost = pending.at(path).stream()
-                .mapToLong(version -> version.stored().rows() + OVERHEAD_ROWS)
-                .sum();
-        long reach = Math.max(ALWAYS_COMPARED, rules.key().isEmpty() ? MAX_COMPARED_ROWS / cost : 0);
+        // Without a key, no index finds an edit that changed every row.
+        int reach = rules.key().isEmpty() ? Integer.MAX_VALUE : ALWAYS_COMPARED;
         List<Version> earlier = new ArrayList<>();
         for (Version version : pending.at(path).stream().sorted(Version.BY_TURN).toList()) {
             if (ONCE_ACCEPTED.contains(version.status())) {
                 List<Version> candidates = succession.editable(pending, version, earlier);
-                int near = (int) Math.min(reach, candidates.size());
+                int near = Math.min(reach, candidates.size());
                 Optional<Version> edited = firstEdited(version, candidates.subList(0, near));
                 if (edited.isEmpty() && near < candidates.size()) {
                     edited = firstEdited(version, related(version, candidates.subList(near, candidates.size())));
@@ -113,7 +106,7 @@ final class ReleasedOverwrites {
         return Optional.empty();
     }
 
-    /** Those with the version's span, and the few that share the largest part of their rows or keys with it. */
+    /** Those with the version's span, and the few that share the largest part of their keys with it. */
     private List<Version> related(Version version, List<Version> candidates) throws IOException {
         Map<String, Version> byId = new HashMap<>();
         candidates.forEach(each -> byId.put(each.id(), each));

@@ -47,17 +47,13 @@ class DistantEditsTest {
     @Test
     void findsAnEditOfRelease11ThatChangedEveryRowWithoutAKey() throws Exception {
         SmallDataset data = new SmallDataset(root, "shop,item,amount", "reading: ask");
-        String last = data.adopt(
-                "a.csv",
-                List.of(
-                        List.of("north,tea,1", "north,jam,2"),
-                        List.of("a,b,3"),
-                        List.of("c,d,4"),
-                        List.of("e,f,5"),
-                        List.of("north,tea,10", "north,jam,20"),
-                        List.of("x,y,9")));
+        data.putBeforeUpgrade("a.csv", "north,tea,1", "north,jam,2");
+        for (int day = 100; day < 220; day++) {
+            data.putBeforeUpgrade("a.csv", "shop" + day + ",item" + day + "," + day);
+        }
+        String last = data.adopt("a.csv", List.of(List.of("north,tea,10", "north,jam,20"), List.of("x,y,9")));
         data.answer(last, Answer.ADD);
-        assertThat(data.counting()).containsExactly("a,b,3", "c,d,4", "e,f,5", "north,jam,20", "north,tea,10", "x,y,9");
+        assertThat(data.counting()).hasSize(123).startsWith("north,jam,20", "north,tea,10");
     }
 
     @Test
