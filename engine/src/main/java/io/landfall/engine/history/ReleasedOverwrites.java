@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Releases up to 1.1 overwrote by name and by delivery without comparing rows. An instance does those comparisons for one upgrade:
  * it doubts the lost rows, and records which versions are edits of each other.
  */
 final class ReleasedOverwrites {
-    /** A name may have been overwritten daily for years. With a key, versions further back are compared only if they have something in common. */
+    /** A name may have been overwritten daily for years. Versions further back are compared only if they have something in common. */
     private static final int ALWAYS_COMPARED = 3;
 
     private static final Set<Status> ONCE_ACCEPTED =
@@ -29,6 +30,8 @@ final class ReleasedOverwrites {
     private final Pending pending;
     /** By the ids of the later and the earlier version. */
     private final Map<List<String>, Boolean> knownEdits = new HashMap<>();
+    /** For versions of the path that is being searched: the ids of the smaller ones that resemble each. */
+    private final Map<String, Set<String>> resembling = new HashMap<>();
 
     ReleasedOverwrites(Rules rules, VersionRows rows, Succession succession, Pending pending) {
         this.rules = rules;
@@ -79,13 +82,12 @@ final class ReleasedOverwrites {
     }
 
     private void findEdits(String path) throws IOException {
-        // Without a key, no index finds an edit that changed every row.
-        int reach = rules.key().isEmpty() ? Integer.MAX_VALUE : ALWAYS_COMPARED;
+        resembling.clear();
         List<Version> earlier = new ArrayList<>();
         for (Version version : pending.at(path).stream().sorted(Version.BY_TURN).toList()) {
             if (ONCE_ACCEPTED.contains(version.status())) {
                 List<Version> candidates = succession.editable(pending, version, earlier);
-                int near = Math.min(reach, candidates.size());
+                int near = Math.min(ALWAYS_COMPARED, candidates.size());
                 Optional<Version> edited = firstEdited(version, candidates.subList(0, near));
                 if (edited.isEmpty() && near < candidates.size()) {
                     edited = firstEdited(version, related(version, candidates.subList(near, candidates.size())));
@@ -106,20 +108,46 @@ final class ReleasedOverwrites {
         return Optional.empty();
     }
 
-    /** Those with the version's span, and the few that share the largest part of their keys with it. */
     private List<Version> related(Version version, List<Version> candidates) throws IOException {
+        boolean hasKey = !rules.key().isEmpty();
+        List<String> sharing = hasKey ? sharingKeys(version, candidates) : List.of();
+        List<Version> related = new ArrayList<>();
+        for (Version other : candidates) {
+            if (succession.isEditAnyway(version, other)
+                    || (hasKey ? sharing.contains(other.id()) : resemble(version, other))) {
+                related.add(other);
+            }
+        }
+        return related;
+    }
+
+    private boolean resemble(Version larger, Version smaller) throws IOException {
+        if (larger.stored().rows() < smaller.stored().rows()) {
+            return resemble(/* larger= */ smaller, /* smaller= */ larger);
+        }
+        Set<String> ids = resembling.get(larger.id());
+        if (ids == null) {
+            List<Version> all = pending.at(larger.path()).stream()
+                    .filter(other -> ONCE_ACCEPTED.contains(other.status())
+                            && other.stored().rows() <= larger.stored().rows()
+                            && !other.id().equals(larger.id())
+                            && Succession.mayShareTime(larger, other)
+                            && !rules.areOfTwoDates(larger, other))
+                    .toList();
+            ids = rows.resembling(larger, all).stream().map(Version::id).collect(Collectors.toSet());
+            resembling.put(larger.id(), ids);
+        }
+        return ids.contains(smaller.id());
+    }
+
+    /** The ids of the few that share the largest part of their keys with a version. */
+    private List<String> sharingKeys(Version version, List<Version> candidates) throws IOException {
         Map<String, Version> byId = new HashMap<>();
         candidates.forEach(each -> byId.put(each.id(), each));
-        List<String> sharing =
-                rows.find(version, rules.pairs(), id -> Optional.ofNullable(byId.get(id)), Integer.MAX_VALUE).stream()
-                        .sorted(Comparator.comparingDouble(shared -> -part(version, shared)))
-                        .limit(ALWAYS_COMPARED)
-                        .map(VersionRows.Shared::other)
-                        .toList();
-        return candidates.stream()
-                .filter(other -> sharing.contains(other.id())
-                        || (other.facts().span().isPresent()
-                                && other.facts().span().equals(version.facts().span())))
+        return rows.find(version, rules.pairs(), id -> Optional.ofNullable(byId.get(id)), Integer.MAX_VALUE).stream()
+                .sorted(Comparator.comparingDouble(shared -> -part(version, shared)))
+                .limit(ALWAYS_COMPARED)
+                .map(VersionRows.Shared::other)
                 .toList();
     }
 

@@ -40,7 +40,16 @@ final class Succession {
      */
     record Relation(Version before, boolean isEdit, long kept, Optional<Finding> loss) {}
 
+    /** Whether a version is an edit of another even if it kept none of its rows. */
+    boolean isEditAnyway(Version version, Version before) throws IOException {
+        return relate(version, before, /* mayKeepRows= */ false).isEdit();
+    }
+
     Relation relate(Version version, Version before) throws IOException {
+        return relate(version, before, /* mayKeepRows= */ true);
+    }
+
+    private Relation relate(Version version, Version before, boolean mayKeepRows) throws IOException {
         long had = before.stored().rows();
         if (had == 0
                 || version.stored().file().wasCollected()
@@ -56,7 +65,7 @@ final class Succession {
                 || rules.areOfTwoDates(version, before)
                 || now.flatMap(span -> earlier.filter(old -> !old.overlaps(span)))
                         .isPresent();
-        long kept = isApart ? 0 : kept(version, before);
+        long kept = isApart || !mayKeepRows ? 0 : kept(version, before);
         boolean hasSpan = now.flatMap(span ->
                         then.filter(old -> rules.is(SeriesRules.Kind.CUMULATIVE) ? span.covers(old) : span.equals(old)))
                 .isPresent();

@@ -50,6 +50,13 @@ public interface VersionRows {
     /** The pairs between two versions; its sets are empty if there are none. */
     Shared compare(Version version, Version other, By by) throws IOException;
 
+    /**
+     * Without a key: those of some versions of which one may have most rows, equal or changed. Far cheaper than an {@link #effect} for each.
+     *
+     * @param smaller they have no more rows than the version
+     */
+    List<Version> resembling(Version version, List<Version> smaller) throws IOException;
+
     /** The rows of a version that people corrected, and what another version has of them; empty if that can't be read. */
     Optional<List<CorrectedRow>> corrected(Version version, Version other) throws IOException;
 

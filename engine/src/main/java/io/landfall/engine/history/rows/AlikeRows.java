@@ -35,10 +35,23 @@ final class AlikeRows {
         for (int column = columns - 1; columns > 2 && column >= 0; column--) {
             rows.pairWithout(column, earlier, later);
         }
-        if ((long) rows.free.cardinality() * rows.single.cardinality() * columns <= MAX_COMPARED_VALUES) {
+        if (pairsNearest(rows.free.cardinality(), rows.single.cardinality(), columns)) {
             Arrays.stream(rows.single.stream().toArray()).forEach(rows::pairNearest);
         }
         return rows.partners;
+    }
+
+    /** Whether so many unpaired rows may still differ in several columns. */
+    static boolean pairsNearest(long before, long after, int columns) {
+        return (double) before * after * columns <= MAX_COMPARED_VALUES;
+    }
+
+    static int equalValues(int[] one, int[] other, int columns) {
+        int equal = 0;
+        for (int column = 0; column < columns; column++) {
+            equal += one[column] == other[column] ? 1 : 0;
+        }
+        return equal;
     }
 
     private static long hash(int[] row) {
@@ -47,7 +60,7 @@ final class AlikeRows {
                 .sum();
     }
 
-    private static long hash(int[] row, int column) {
+    static long hash(int[] row, int column) {
         return RowHashes.mix(((long) row[column] << Integer.SIZE) | column);
     }
 
@@ -75,10 +88,7 @@ final class AlikeRows {
         int nearest = -1;
         int most = values.length / 2;
         for (int old = free.nextSetBit(0); old >= 0; old = free.nextSetBit(old + 1)) {
-            int equal = 0;
-            for (int column = 0; column < values.length; column++) {
-                equal += values[column] == before.get(old)[column] ? 1 : 0;
-            }
+            int equal = equalValues(values, before.get(old), values.length);
             if (equal > most) {
                 most = equal;
                 nearest = old;

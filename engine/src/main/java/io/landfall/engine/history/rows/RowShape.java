@@ -96,6 +96,10 @@ public final class RowShape {
                 : hashes(block, labels);
     }
 
+    boolean hasTime() {
+        return time.isPresent();
+    }
+
     Rules rules() {
         return rules;
     }

@@ -48,6 +48,7 @@ public final class StoredVersionRows implements VersionRows {
     private final StoredBlocks blocks;
     private final Comparisons comparisons;
     private final RowEffects effects;
+    private final Resemblance resemblance;
     private final Remarks remarks;
     private final Search search;
     private final StoredCorrections corrections;
@@ -63,6 +64,7 @@ public final class StoredVersionRows implements VersionRows {
         this.blocks = new StoredBlocks(hdfs, shape, memory);
         this.comparisons = new Comparisons(shape, blocks, memory);
         this.effects = new RowEffects(shape, blocks, memory);
+        this.resemblance = new Resemblance(shape, blocks, memory);
         this.remarks = new Remarks(blocks);
         this.corrections = new StoredCorrections(hdfs, rules, memory / 4);
         this.search = new Search(shape, blocks, comparisons, remarks, memory);
@@ -143,6 +145,11 @@ public final class StoredVersionRows implements VersionRows {
         Shared shared = comparisons.of(version, List.of(other), by).get(0);
         remarks.checkRead(version, List.of(other));
         return shared;
+    }
+
+    @Override
+    public List<Version> resembling(Version version, List<Version> smaller) throws IOException {
+        return resemblance.of(version, smaller);
     }
 
     @Override
