@@ -128,12 +128,17 @@ check_swarm() {
       "Make backups (docs/reference/operation/backup.md), or add a second host (docs/reference/operation/two-hosts.md)"
 }
 
-# One network for all services. Encrypted, unless the kernels can't.
+# One network for all services. Docker can't change whether an existing one is encrypted.
 make_network() {
-  local encrypted=(--opt encrypted)
-  [ "${LANDFALL_ENCRYPT:-true}" = true ] || encrypted=()
-  docker network inspect "$stack" >/dev/null 2>&1 ||
+  local encrypted=(--opt encrypted) wanted=encrypted found=unencrypted options
+  [ "${LANDFALL_ENCRYPT:-true}" = true ] || encrypted=() wanted=unencrypted
+  if ! options=$(docker network inspect --format '{{json .Options}}' "$stack" 2>/dev/null); then
     docker network create --driver overlay --attachable --label landfall=network "${encrypted[@]}" "$stack" >/dev/null
+    return
+  fi
+  [[ "$options" != *'"encrypted"'* ]] || found=encrypted
+  [ "$found" = "$wanted" ] ||
+    echo "warning: traffic between the hosts stays $found. To apply LANDFALL_ENCRYPT, run deploy/swarm/remove.sh, which keeps the data, and deploy again" >&2
 }
 
 # The services that are not all there, of those that have a host.
