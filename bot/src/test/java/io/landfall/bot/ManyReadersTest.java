@@ -24,13 +24,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Fifty people look through more than a hundred thousand files, each with a click a second. */
-@Isolated("It measures times.")
+@Isolated("It loads the database that other tests share.")
 class ManyReadersTest {
     private static final int READERS = 50;
     private static final int CLICKS = 10;
 
-    /** For the median, which is 15 ms on two quiet cores and minutes when a page reads all files. */
-    private static final long MOST_MILLIS = 5_000;
+    private static final long FILES = 131_072;
+
+    /** PostgreSQL's own count. It may lack the last second of each connection. */
+    private static final String ROWS_READ = """
+            select (select sum(seq_tup_read) from pg_stat_user_tables where relid = 'landed_file'::regclass)
+              + (select sum(idx_tup_read) from pg_stat_user_indexes where relid = 'landed_file'::regclass)""";
 
     /** Adds files in forty datasets and all states, in the lists that {@link io.landfall.bot.file.FileGroup} defines. */
     private static final List<String> MANY_FILES = List.of(
@@ -79,9 +83,13 @@ class ManyReadersTest {
                     long median = sorted.get(sorted.size() / 2);
                     System.out.println(page + ": median " + median + " ms, 95 % below "
                             + sorted.get(sorted.size() * 95 / 100) + " ms");
-                    assertThat(median).as(page).isLessThan(MOST_MILLIS);
                 });
             }
+            long rows = bot.database.inTransaction(transaction ->
+                    transaction.first(ROWS_READ, row -> row.getLong(1)).orElseThrow());
+            System.out.println(rows + " rows were read");
+            // The setup reads all files once. If one of the pages did, that would be over 80 times.
+            assertThat(rows).isBetween(FILES, 10 * FILES);
         }
     }
 

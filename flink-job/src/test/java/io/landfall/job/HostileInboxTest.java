@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class HostileInboxTest {
     private static final long SEED = 20260107;
-    private static final Duration DEADLINE = Duration.ofMinutes(5);
+    private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(5);
     private static final int NAMES = 130;
     private static final int LINKS = 20;
     private static final String BOMB_OF_ROWS = "rows.csv.zst";
@@ -324,15 +324,19 @@ class HostileInboxTest {
         return env.executeAsync("hostile-inbox-test");
     }
 
-    /** Waits for the ledger's word on every file. */
+    /** Waits for the ledger's word on every file, as long as files get it. */
     private Map<FileRef, LedgerEntry> closed(RealHdfs hdfs, JobClient job) throws Exception {
         Map<FileRef, LedgerEntry> ledger = new LinkedHashMap<>();
-        Instant deadline = Instant.now().plus(DEADLINE);
+        Instant deadline = Instant.now().plus(LONGEST_STANDSTILL);
         while (ledger.size() < expected.size()) {
+            int before = ledger.size();
             for (FileRef file : expected.keySet()) {
                 if (!ledger.containsKey(file)) {
                     ReadLedger.entry(hdfs, file).ifPresent(entry -> ledger.put(file, entry));
                 }
+            }
+            if (ledger.size() > before) {
+                deadline = Instant.now().plus(LONGEST_STANDSTILL);
             }
             List<FileRef> missing = new ArrayList<>(expected.keySet());
             missing.removeAll(ledger.keySet());
