@@ -179,11 +179,7 @@ public final class Chaos {
                 reader.isPresent() ? Optional.of(PublishedRows.of(settings)) : Optional.empty();
         try (PublishedEvents events = PublishedEvents.at(settings.bootstrapServers())) {
             findings = new ChaosOracle(plan, system.system().webHdfs())
-                    .check(
-                            folder.resolve("copies"),
-                            events,
-                            tables,
-                            story.problems().isEmpty() ? EVENTS : Duration.ZERO);
+                    .check(folder.resolve("copies"), events, tables, story.complete() ? EVENTS : Duration.ZERO);
         }
         if (series.isPresent()) {
             progress.print(series.get().finish(findings));
