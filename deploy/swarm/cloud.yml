@@ -20,6 +20,7 @@ services:
     entrypoint: [bash, -c, 'exec /opt/deployer/bin/duty watch "$$NODE"']
     environment:
       NODE: "{{.Node.Hostname}}"
+      HOST_VAR: "${LANDFALL_VAR}"
       LANDFALL_VAR: /landfall
       LANDFALL_KAFKA: kafka:9092
     volumes:

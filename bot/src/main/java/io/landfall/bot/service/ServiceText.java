@@ -13,6 +13,9 @@ public final class ServiceText {
     /** Begins the names of processes that the supervisor can't keep running. */
     public static final String PROCESS = "process:";
 
+    /** Begins the names of the alarms for kept copies; a swarm adds the host. */
+    private static final String KEPT = "kept";
+
     private static final Set<String> SPACES = Set.of("space", "disk");
 
     private ServiceText() {}
@@ -26,6 +29,9 @@ public final class ServiceText {
         if (name.startsWith(PROCESS)) {
             return texts.get("service.process", name.substring(PROCESS.length()));
         }
+        if (name.startsWith(KEPT)) {
+            return texts.get("service.kept");
+        }
         String title = texts.name("service", name);
         return title.equals(name) ? texts.get("service.other") : title;
     }
@@ -34,6 +40,9 @@ public final class ServiceText {
     public static String standing(String name, ServiceState state, Texts texts) {
         if (name.equals("sources")) {
             return texts.get(state == ServiceState.RUNNING ? "alarm.sources.RUNNING" : "alarm.sources.FAILING");
+        }
+        if (name.startsWith(KEPT)) {
+            return texts.get(state == ServiceState.RUNNING ? "alarm.kept.RUNNING" : "alarm.kept.FAILING");
         }
         if (name.equals("certificate")) {
             return texts.get("alarm.certificate." + state.name());

@@ -114,6 +114,7 @@ final class ErasureText {
                 Not searched, and not erased:
                   inbox and its archive       until you remove the files
                   cloud trash and versions    until you empty them at your provider
+                  kept copies of cloud files  until you remove them from var/kept
                   reports, exports, outbox    until you remove them
                   chats and mail              until their readers delete them
                   events on Kafka             quote single values; today's leave by %1$s

@@ -313,10 +313,10 @@ public sealed interface EventData {
             this(service, state, detail, Message.NONE);
         }
 
-        /** Whether this is news: another state, or another list of unpublished rows or of warnings about sources. */
+        /** Whether this is news: another state, or another list of unpublished rows, warnings about sources or kept copies. */
         public boolean differsFrom(ServiceState knownState, String knownDetail) {
             return state != knownState
-                    || ((service.equals("publish") || service.equals("sources"))
+                    || ((service.equals("publish") || service.equals("sources") || service.startsWith("kept"))
                             && state == ServiceState.FAILING
                             && !detail.equals(knownDetail));
         }

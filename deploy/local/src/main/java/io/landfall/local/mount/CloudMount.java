@@ -7,6 +7,7 @@ import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.local.process.Probe;
+import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.Program;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -96,6 +97,16 @@ public final class CloudMount {
         return new PendingUploads(cache());
     }
 
+    /** Contents that were set aside so that no file is lost. {@link #removeLocalFiles} leaves them. */
+    public KeptCopies kept() {
+        return new KeptCopies(var.resolve("kept"));
+    }
+
+    /** A guard for one life of the process that mounts. */
+    public UploadGuard guard(ProcessSpec mount) {
+        return new UploadGuard(uploads(), new RcloneFiles(remote(), options(), mount));
+    }
+
     /** How long rclone keeps a listing: a file that still grows is seen to grow within the settle time. */
     public Duration listingAge() {
         return Collections.min(
@@ -121,13 +132,19 @@ public final class CloudMount {
     private List<String> rclone(String... arguments) {
         List<String> command = new ArrayList<>(List.of("rclone"));
         command.addAll(List.of(arguments));
+        command.addAll(options());
+        return command;
+    }
+
+    private List<String> options() {
         // The processes try again themselves, and report an outage only when rclone does.
-        command.addAll(List.of("--contimeout=10s", "--low-level-retries=3", "--ask-password=false"));
+        List<String> options =
+                new ArrayList<>(List.of("--contimeout=10s", "--low-level-retries=3", "--ask-password=false"));
         Pattern.compile("\\s+")
                 .splitAsStream(settings.text(Setting.REMOTE_OPTIONS))
                 .filter(word -> !word.isEmpty())
-                .forEach(command::add);
-        return command;
+                .forEach(options::add);
+        return options;
     }
 
     /** The variables by which rclone uses the proxy of the settings, and options that older versions would refuse as flags. */
@@ -178,13 +195,17 @@ public final class CloudMount {
         }
     }
 
-    /** Cleans up after a killed rclone, and makes the mount point and the link. */
-    public void prepare() throws IOException, InterruptedException {
+    /**
+     * Cleans up after the last rclone, and makes the mount point and the link.
+     *
+     * @throws IOException also if uploads are left and the cloud does not answer
+     */
+    public void prepare(ProcessSpec mount) throws IOException, InterruptedException {
         if (remote().isEmpty()) {
             throw Refusal.wrongInput("there is nothing to mount; set " + Setting.REMOTE.variable());
         }
         unmount();
-        uploads().repair();
+        new RecoverCache(uploads(), new RcloneFiles(remote(), options(), mount), kept()).run();
         Files.createDirectories(point());
         if (!Files.isSymbolicLink(var.resolve(LINK))) {
             Files.createSymbolicLink(var.resolve(LINK), var.relativize(point()).resolve("inbox/.."));

@@ -1,10 +1,11 @@
 package io.landfall.local.mount;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.json.Json;
-import io.landfall.local.process.Program;
+import io.landfall.local.mount.CachedFile.State;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,7 +13,11 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Files in rclone's cache that are not in the cloud yet. rclone uploads them even after it was killed. */
@@ -20,65 +25,74 @@ public record PendingUploads(Path cache) {
 
     /** Their paths, each beginning with the remote's name. */
     public Set<String> list() throws IOException {
-        Path notes = cache.resolve("vfsMeta");
         Set<String> pending = new TreeSet<>();
-        Files.walkFileTree(notes, new SimpleFileVisitor<>() {
+        for (Path name : filesBelow(notes()).keySet()) {
+            if (note(name).path("Dirty").asBoolean(true)) {
+                pending.add(name.toString());
+            }
+        }
+        return pending;
+    }
+
+    /** All contents in the cache, with or without a note. */
+    List<CachedFile> cached() throws IOException {
+        Path contents = cache.resolve("vfs");
+        List<CachedFile> files = new ArrayList<>();
+        for (Map.Entry<Path, BasicFileAttributes> file : filesBelow(contents).entrySet()) {
+            Path name = file.getKey();
+            BasicFileAttributes attributes = file.getValue();
+            files.add(new CachedFile(
+                    name,
+                    contents.resolve(name),
+                    attributes.lastModifiedTime().toInstant(),
+                    state(note(name), attributes.size())));
+        }
+        return files;
+    }
+
+    /** rclone notes the final size and the ranges that it has ({@code Rs}) when the writer closes the file. */
+    private static State state(JsonNode note, long bytes) {
+        if (!note.path("Dirty").asBoolean(true)) {
+            return State.UPLOADED;
+        }
+        JsonNode range = note.path("Rs").path(0);
+        boolean hasAll = range.path("Pos").asLong() == 0 && range.path("Size").asLong() >= bytes;
+        return hasAll && note.path("Size").asLong(-1) == bytes ? State.PENDING : State.UNVERIFIED;
+    }
+
+    /** Call it only while rclone does not run. */
+    void remove(CachedFile file) throws IOException {
+        Files.deleteIfExists(file.content());
+        Files.deleteIfExists(notes().resolve(file.name()));
+    }
+
+    private Path notes() {
+        return cache.resolve("vfsMeta");
+    }
+
+    private JsonNode note(Path name) throws IOException {
+        try {
+            return Json.mapper().readTree(Files.readString(notes().resolve(name), StandardCharsets.ISO_8859_1));
+        } catch (NoSuchFileException | JsonProcessingException e) {
+            return Json.mapper().missingNode(); // rclone is renaming or writing it, or was when it ended
+        }
+    }
+
+    private static Map<Path, BasicFileAttributes> filesBelow(Path folder) throws IOException {
+        Map<Path, BasicFileAttributes> files = new TreeMap<>();
+        Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult visitFile(Path note, BasicFileAttributes attributes) throws IOException {
-                if (isPending(note)) {
-                    pending.add(notes.relativize(note).toString());
-                }
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                files.put(folder.relativize(file), attributes);
                 return FileVisitResult.CONTINUE;
             }
 
             @Override
-            public FileVisitResult visitFileFailed(Path note, IOException e) throws IOException {
-                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(note, e);
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
             }
         });
-        return pending;
-    }
-
-    private static boolean isPending(Path note) throws IOException {
-        try {
-            return Json.mapper()
-                    .readTree(Files.readAllBytes(note))
-                    .path("Dirty")
-                    .asBoolean(true);
-        } catch (NoSuchFileException | JsonProcessingException e) {
-            return true; // rclone is renaming or writing it
-        }
-    }
-
-    /**
-     * Writes the notes anew that rclone was rewriting when it was killed: it deletes a file whose note it can't read. Call it only while
-     * rclone does not run.
-     */
-    void repair() throws IOException, InterruptedException {
-        for (String name : list()) {
-            Path note = cache.resolve("vfsMeta").resolve(name);
-            Path file = cache.resolve("vfs").resolve(name);
-            if (Files.size(note) == 0 && Files.isRegularFile(file) && !isSparse(file)) {
-                long size = Files.size(file);
-                ObjectNode repaired = Json.mapper()
-                        .createObjectNode()
-                        .put("ModTime", Files.getLastModifiedTime(file).toString())
-                        .put("Size", size)
-                        .put("Dirty", true);
-                repaired.putArray("Rs").addObject().put("Pos", 0).put("Size", size);
-                Files.writeString(note, repaired.toString());
-            }
-        }
-    }
-
-    /** The cache may also have a part of a download, as a sparse file. That must not replace the file in the cloud. */
-    private static boolean isSparse(Path file) throws IOException, InterruptedException {
-        String[] blocks = Program.find("stat")
-                .orElseThrow(() -> new IOException("there is no stat; install coreutils"))
-                .run("-c", "%b %B", file.toString())
-                .get(0)
-                .split(" ", -1);
-        return Long.parseLong(blocks[0]) * Long.parseLong(blocks[1]) < Files.size(file);
+        return files;
     }
 
     /** Waits until there are none, or the time is over. Returns how many are left. */

@@ -40,12 +40,23 @@ final class Alarms {
         this.inherited = new HashSet<>(files.read().keySet());
     }
 
+    /** The name of a host as a part of the name of a service. */
+    static String idOf(String host) {
+        return host.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
+    }
+
     synchronized void raise(String service, Message detail) {
         inherited.remove(service);
         if (raised.add(service)) {
             log.accept("alarm: " + detail.english());
             change(new ServiceChanged(service, ServiceState.FAILING, detail), detail.english());
         }
+    }
+
+    /** Raises an alarm even if it is already raised. */
+    synchronized void renew(String service, Message detail) {
+        raised.remove(service);
+        raise(service, detail);
     }
 
     synchronized void end(String service) {

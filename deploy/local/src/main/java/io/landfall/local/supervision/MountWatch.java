@@ -2,7 +2,6 @@ package io.landfall.local.supervision;
 
 import io.landfall.contract.message.Message;
 import io.landfall.local.process.Probe;
-import java.util.Locale;
 
 /** Raises an alarm if a host of a swarm stays without the cloud folder. The job watches only that of the main host. */
 final class MountWatch {
@@ -21,7 +20,7 @@ final class MountWatch {
     }
 
     void check() {
-        String service = "process:mount-" + host.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
+        String service = "process:mount-" + Alarms.idOf(host);
         misses = probe.answers() ? 0 : misses + 1;
         if (misses == 0) {
             alarms.end(service);

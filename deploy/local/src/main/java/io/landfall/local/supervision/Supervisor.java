@@ -2,6 +2,7 @@ package io.landfall.local.supervision;
 
 import io.landfall.contract.event.StageEvent;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.local.mount.CloudMount;
 import io.landfall.local.process.LogRotation;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.ProcessTable;
@@ -69,8 +70,7 @@ public final class Supervisor {
         duties.repeat("rest", RestAndWake.INTERVAL, () -> RestAndWake.check(saved.system(), duties::log));
         ShrinkHeaps heaps = new ShrinkHeaps();
         duties.repeat("heaps", ShrinkHeaps.INTERVAL, () -> heaps.check(saved.system()));
-        UploadWatch uploads = new UploadWatch(system.settings().cloud().uploads(), alarms);
-        duties.repeat("uploads", Duties.INTERVAL, () -> uploads.check(Instant.now()));
+        watchCloud(alarms);
         DailyBackup backup = new DailyBackup(alarms, duties::log);
         duties.repeat(
                 "backup",
@@ -82,6 +82,20 @@ public final class Supervisor {
             duties.repeat("archives", ArchiveWhenQuiet.INTERVAL, archives::check);
         }
         duties.log("watching the processes in " + system.settings().var());
+    }
+
+    private void watchCloud(Alarms alarms) {
+        CloudMount cloud = system.settings().cloud();
+        UploadWatch uploads = new UploadWatch(cloud.uploads(), alarms);
+        duties.repeat("uploads", Duties.INTERVAL, () -> uploads.check(Instant.now()));
+        GuardUploads guard = new GuardUploads(
+                system.table(),
+                () -> saved.system().settings().cloud().guard(saved.system().process(LandfallSystem.MOUNT)),
+                duties::log);
+        duties.repeat("guard", Duration.ZERO, guard::step);
+        KeptCopiesWatch kept = new KeptCopiesWatch(
+                cloud.kept(), KeptCopiesWatch.SERVICE, cloud.kept().folder().toString(), alarms);
+        duties.repeat("kept", Duties.INTERVAL, kept::check);
     }
 
     /** Waits until every process that should run is ready. Returns false if the supervisor stops before. */

@@ -116,9 +116,15 @@ public final class SwarmDuties {
     private void watch(String host) {
         UploadWatch uploads = new UploadWatch(cloud.uploads(), alarms);
         MountWatch mount = new MountWatch(host, cloud.probe(), alarms);
+        KeptCopiesWatch kept = new KeptCopiesWatch(
+                cloud.kept(),
+                KeptCopiesWatch.SERVICE + ":" + Alarms.idOf(host),
+                host + ":" + System.getenv().getOrDefault("HOST_VAR", "$LANDFALL_VAR") + "/kept",
+                alarms);
         publishAlarms();
         duties.repeat("uploads", Duties.INTERVAL, () -> uploads.check(Instant.now()));
         duties.repeat("mount", Duties.INTERVAL, mount::check);
+        duties.repeat("kept", Duties.INTERVAL, kept::check);
     }
 
     private Map<String, String> rcloneEnvironment() {
@@ -141,19 +147,19 @@ public final class SwarmDuties {
         String sentinel = settings.text(Setting.SENTINEL).equals("none") ? "" : settings.text(Setting.SENTINEL);
         ProcessTable table =
                 new ProcessTable(run, settings.path(Setting.VAR).resolve("logs"), "java", new ClassArchives(run));
-        ProcessSpec spec = ProcessSpec.named(name, "Cloud folder (rclone)")
+        ProcessSpec.Declaration mount = ProcessSpec.named(name, "Cloud folder (rclone)")
                 .folder(run.resolve(name))
                 .program(cloud.command())
                 .environment(rcloneEnvironment())
-                .prepare(cloud::prepare)
                 .probe(cloud.probe())
-                .readyWhen(process -> cloud.makeFolders(sentinel, datasets), Duration.ofMinutes(1))
-                .build();
+                .readyWhen(process -> cloud.makeFolders(sentinel, datasets), Duration.ofMinutes(1));
+        ProcessSpec spec = mount.prepare(() -> cloud.prepare(mount.build())).build();
         table.expect(name);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> unmount(table), "stop"));
         KeepRunning keep =
                 new KeepRunning(name, () -> spec, table, RestartRules.DEFAULT, new Changes(), alarms, duties::log);
         duties.repeat(name, Duration.ZERO, keep::step);
+        duties.repeat("guard", Duration.ZERO, new GuardUploads(table, () -> cloud.guard(spec), duties::log)::step);
         duties.repeat("log", Duties.INTERVAL, () -> LogRotation.rotate(table.log(name), LogRotation.MAX_BYTES));
     }
 

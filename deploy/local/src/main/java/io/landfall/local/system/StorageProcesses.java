@@ -41,12 +41,12 @@ final class StorageProcesses {
     /** Inbox and outbox in the cloud. */
     ProcessSpec.Declaration mount() {
         CloudMount cloud = settings.cloud();
-        return defaults.process("mount", "Cloud folder (rclone)")
+        ProcessSpec.Declaration mount = defaults.process("mount", "Cloud folder (rclone)")
                 .program(cloud.command())
                 .environment(cloud.environment())
-                .prepare(cloud::prepare)
                 .probe(cloud.probe())
                 .readyWhen(process -> cloud.makeFolders(settings.sentinel(), datasets()), Duration.ofMinutes(1));
+        return mount.prepare(() -> cloud.prepare(mount.build()));
     }
 
     private List<String> datasets() throws IOException {

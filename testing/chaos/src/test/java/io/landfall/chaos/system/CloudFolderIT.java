@@ -15,6 +15,7 @@ import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.mount.CloudMount;
 import io.landfall.local.process.Probe;
 import io.landfall.local.process.Program;
+import io.landfall.local.system.AlarmFiles;
 import io.landfall.local.system.Home;
 import io.landfall.local.system.LandfallSystem;
 import io.landfall.local.system.Launcher;
@@ -22,11 +23,12 @@ import io.landfall.local.system.LocalInstallation;
 import io.landfall.local.system.Shutdown;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
@@ -69,23 +71,17 @@ class CloudFolderIT {
     }
 
     @Test
+    @Tag("heavy")
     void uploadsWhatAKilledMountHadTakenAndTakesNothingWithoutAMount() throws Exception {
-        CloudMount cloud = system.settings().cloud();
+        CloudMount cloud = mount();
         Path outbox = system.settings().path(Setting.OUTBOX);
-        Files.createDirectories(system.settings().path(Setting.DATASETS));
-        run.cloud().start(system.table());
-        new Launcher(system, terminal).up(MOUNT);
-        try (OutputStream report = Files.newOutputStream(outbox.resolve("отчёт.txt"))) {
-            report.write('x');
-            run.cloud().stop(system.table());
-        }
-        await("the note in the cache", () -> cloud.uploads().list().contains("cloud/landfall/outbox/отчёт.txt"));
+        Files.writeString(run.outbox().resolve("replaced.txt"), "earlier");
+        Files.setLastModifiedTime(run.outbox().resolve("replaced.txt"), FileTime.fromMillis(1_000_000_000_000L));
+        writeAsTheCloudGoesAway("outbox/отчёт.txt", "outbox/replaced.txt", "inbox/taken.csv");
         assertThat(cloud.probe().answers()).as("without the cloud").isTrue();
         killMount();
         await("the failure of the probe", () -> !cloud.probe().answers());
-        leaveWithEmptyNote("written.txt", "whole", 5);
-        leaveWithEmptyNote("downloaded.txt", "a".repeat(8_192), 100_000);
-        Files.writeString(run.outbox().resolve("downloaded.txt"), "a".repeat(100_000));
+        Files.writeString(run.inbox().resolve("taken.csv"), "theirs");
         run.cloud().start(system.table());
         new Launcher(system, terminal).up(MOUNT);
         new Shutdown(system, terminal).down(MOUNT);
@@ -93,10 +89,69 @@ class CloudFolderIT {
         assertThatThrownBy(() -> Files.createDirectories(outbox.resolve("sales")))
                 .isInstanceOf(IOException.class);
         cloud.removeLocalFiles();
-        assertThat(run.outbox().resolve("отчёт.txt")).hasContent("x");
-        assertThat(run.outbox().resolve("written.txt")).hasContent("whole");
-        assertThat(run.outbox().resolve("downloaded.txt")).hasContent("a".repeat(100_000));
+        assertThat(run.outbox().resolve("отчёт.txt")).hasContent("ours");
+        assertThat(run.outbox().resolve("replaced.txt")).hasContent("ours");
+        assertThat(run.inbox().resolve("taken.csv")).hasContent("theirs");
         assertThat(run.inbox().resolve(".landfall-inbox")).exists();
+        assertThat(kept())
+                .containsExactlyInAnyOrder("not-uploaded inbox/taken.csv=ours", "replaced outbox/replaced.txt=earlier");
+    }
+
+    @Test
+    @Tag("heavy")
+    void aPowerFailureChangesNothingInTheCloud() throws Exception {
+        CloudMount cloud = mount();
+        Path inbox = system.settings().path(Setting.INBOX);
+        List<String> names = List.of("emptied.csv", "changed.csv", "intact.csv");
+        for (String name : names) {
+            Files.writeString(inbox.resolve(name), "whole");
+        }
+        assertThat(cloud.uploads().await(TIMEOUT)).isZero();
+        OutputStream unfinished = Files.newOutputStream(inbox.resolve("cut.csv"));
+        unfinished.write('w');
+        killMount();
+        assertThatThrownBy(unfinished::close).isInstanceOf(IOException.class);
+        for (String name : names) {
+            Files.writeString(cached("vfsMeta", "inbox/" + name), "");
+        }
+        Files.writeString(cached("vfs", "inbox/emptied.csv"), "");
+        Files.writeString(run.inbox().resolve("changed.csv"), "corrected");
+
+        new Launcher(system, terminal).up(MOUNT);
+        assertThat(cloud.uploads().await(TIMEOUT)).isZero();
+
+        for (Path view : List.of(run.inbox(), inbox)) {
+            assertThat(view.resolve("emptied.csv")).hasContent("whole");
+            assertThat(view.resolve("changed.csv")).hasContent("corrected");
+            assertThat(view.resolve("intact.csv")).hasContent("whole");
+            assertThat(view.resolve("cut.csv")).doesNotExist();
+        }
+        assertThat(kept())
+                .containsExactlyInAnyOrder(
+                        "maybe-damaged inbox/emptied.csv=",
+                        "maybe-damaged inbox/changed.csv=whole",
+                        "maybe-damaged inbox/cut.csv=w");
+    }
+
+    @Test
+    @Tag("heavy")
+    void theSupervisorKeepsARunningMountFromOverwritingAfterAnOutage() throws Exception {
+        CloudMount cloud = mount();
+        writeAsTheCloudGoesAway("inbox/taken.csv", "inbox/free.csv");
+        new Launcher(system, terminal).up(List.of(LandfallSystem.SUPERVISOR));
+        Files.writeString(run.inbox().resolve("taken.csv"), "theirs");
+        Path log = system.table().log(LandfallSystem.SUPERVISOR);
+        await("the wait for the cloud", () -> Files.readString(log).contains("until the cloud answers"));
+
+        run.cloud().start(system.table());
+        assertThat(cloud.uploads().await(TIMEOUT)).isZero();
+
+        assertThat(run.inbox().resolve("taken.csv")).hasContent("theirs");
+        assertThat(run.inbox().resolve("free.csv")).hasContent("ours");
+        assertThat(kept()).containsExactly("not-uploaded inbox/taken.csv=ours");
+        AlarmFiles alarms = AlarmFiles.of(system.settings());
+        String place = "1 file in " + system.settings().var("kept");
+        await("the alarm", () -> alarms.read().getOrDefault("kept", "").contains(place));
     }
 
     @Test
@@ -116,6 +171,7 @@ class CloudFolderIT {
         run.up();
         await("the start", () -> system.table().isReady("bot") && status().healthy());
         uploadSlowly();
+        assertThat(system.settings().cloud().uploads().await(TIMEOUT)).isZero();
 
         run.cloud().stop(system.table());
         await("the outage in the status", () -> status().problems().toString().contains("the job can't use the inbox"));
@@ -177,14 +233,42 @@ class CloudFolderIT {
         });
     }
 
-    /** rclone empties a note before it writes it again, and may be killed in between. */
-    private void leaveWithEmptyNote(String name, String content, long size) throws IOException {
-        Path cache = system.settings().cloud().uploads().cache();
-        Path file = Files.writeString(cache.resolve("vfs/cloud/landfall/outbox").resolve(name), content);
-        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
-            sparse.setLength(size);
+    private CloudMount mount() throws Exception {
+        Files.createDirectories(system.settings().path(Setting.DATASETS));
+        run.cloud().start(system.table());
+        new Launcher(system, terminal).up(MOUNT);
+        return system.settings().cloud();
+    }
+
+    /** Leaves pending uploads with the text {@code ours}. */
+    private void writeAsTheCloudGoesAway(String... paths) throws Exception {
+        List<OutputStream> files = new ArrayList<>();
+        for (String path : paths) {
+            files.add(Files.newOutputStream(system.settings().var(CloudMount.LINK).resolve(path)));
         }
-        Files.createFile(cache.resolve("vfsMeta/cloud/landfall/outbox").resolve(name));
+        run.cloud().stop(system.table());
+        for (OutputStream file : files) {
+            file.write("ours".getBytes(StandardCharsets.UTF_8));
+            file.close();
+        }
+        for (String path : paths) { // the kernel passes a close on later
+            Path note = cached("vfsMeta", path);
+            await("the note of " + path, () -> Files.readString(note).contains("\"Size\": 4,"));
+        }
+    }
+
+    private Path cached(String tree, String path) {
+        return system.settings().var("rclone/cache/" + tree + "/cloud/landfall/" + path);
+    }
+
+    /** The kept copies, as {@code reason path=text}. */
+    private List<String> kept() throws IOException {
+        List<String> copies = new ArrayList<>();
+        for (Path copy : system.settings().cloud().kept().list()) {
+            String text = Files.readString(system.settings().var("kept").resolve(copy));
+            copies.add(copy.toString().replaceFirst("/[^/]+/", " ") + "=" + text);
+        }
+        return copies;
     }
 
     private void killMount() throws Exception {
@@ -208,11 +292,11 @@ class CloudFolderIT {
 
     private static void await(String what, Callable<Boolean> condition) throws Exception {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.call()) {
+        for (long pause = 20; !condition.call(); pause = Math.min(1_000, 2 * pause)) {
             assertThat(deadline - System.nanoTime())
                     .as("time left for %s", what)
                     .isPositive();
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(pause).toNanos());
         }
     }
 }

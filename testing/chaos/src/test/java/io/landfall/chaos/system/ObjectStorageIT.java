@@ -31,12 +31,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Landfall's mount over S3Proxy on loopback. As in Yandex Object Storage, its bucket has objects and no folders. */
+@Tag("heavy")
 @Timeout(300)
 class ObjectStorageIT {
     private static final Path SERVER = Path.of(System.getenv().getOrDefault("HOME", ""))
@@ -62,7 +64,7 @@ class ObjectStorageIT {
                         "LANDFALL_REMOTE",
                         REMOTE,
                         "LANDFALL_REMOTE_OPTIONS",
-                        "--config=../../rclone.conf -vv --dump=headers")));
+                        "--config=../../rclone.conf -vv --dump=headers --umask 022")));
         if ((CloudMount.missingPart().isPresent() || !Files.exists(SERVER)) && !"true".equals(System.getenv("CI"))) {
             System.out.println("SKIPPED: object storage needs build/s3-server to be run once, /dev/fuse,"
                     + " and the packages rclone and fuse3");
@@ -121,6 +123,23 @@ class ObjectStorageIT {
                         "outbox/.landfall-folder",
                         "outbox/days/отчёт.pdf")
                 .doesNotContain("inbox/days/7.csv", "outbox/days/.part");
+        recoverWithLostNotes();
+    }
+
+    /** The comparison runs without {@code --umask}, which only a mount takes, and finds the report in the bucket. */
+    private void recoverWithLostNotes() throws Exception {
+        CloudMount cloud = system.settings().cloud();
+        Path cache = cloud.uploads().cache();
+        Files.delete(cache.resolve("vfsMeta/storage/bucket/landfall/outbox/days/отчёт.pdf"));
+        Files.writeString(cache.resolve("vfs/storage/bucket/landfall/outbox/days/cut.pdf"), "tot");
+
+        cloud.prepare(system.process(LandfallSystem.MOUNT));
+
+        assertThat(cloud.kept().list())
+                .map(Path::toString)
+                .singleElement()
+                .asString()
+                .matches("maybe-damaged/[^/]+/outbox/days/cut.pdf");
     }
 
     private static Map<Path, FileTime> times(Path folder) throws IOException {
@@ -173,7 +192,13 @@ class ObjectStorageIT {
         ProcessSpec server = ProcessSpec.named("storage", "S3 server")
                 .folder(folder)
                 .program(List.of(
-                        java, "-XX:TieredStopAtLevel=1", "-jar", SERVER.toString(), "--properties", "s3.properties"))
+                        java,
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-jar",
+                        SERVER.toString(),
+                        "--properties",
+                        "s3.properties"))
                 .readyWhen(process -> new Socket(InetAddress.getLoopbackAddress(), port).close(), Duration.ofMinutes(2))
                 .build();
         system.table().awaitReady(server, system.table().start(server));
