@@ -50,6 +50,14 @@ final class FollowChanges {
     /** A change with the entries of its units, by their ids. */
     record Plan(Change change, Map<String, List<LedgerEntry>> units) {}
 
+    /** How the ledger entries of a path relate to the state. */
+    private enum Agreement {
+        SETTLED,
+        BEHIND,
+        /** An entry is damaged. That must not stop other files, and the path stays marked until the entry is restored. */
+        UNKNOWN
+    }
+
     FollowChanges(Hdfs hdfs, String dataset, DatasetWriter writer) {
         this.writer = writer;
         this.hdfs = hdfs;
@@ -159,11 +167,15 @@ final class FollowChanges {
         List<LedgerEntry> further = new ArrayList<>();
         List<Place> places = new ArrayList<>();
         for (String path : paths) {
-            if (isSettled(gaps, path)) {
+            Agreement agreement = agreement(gaps, path);
+            if (agreement == Agreement.SETTLED) {
                 continue;
             }
             if (taken.add(path) || !change.versions().isEmpty()) {
                 unsettled.mark(path, change.number());
+            }
+            if (agreement == Agreement.UNKNOWN) {
+                continue;
             }
             Optional<LedgerEntry> entry = own.stream()
                             .anyMatch(each -> each.file().fileId().equals(path))
@@ -224,14 +236,15 @@ final class FollowChanges {
                 .build());
     }
 
-    private boolean isSettled(LedgerGaps gaps, String path) throws IOException {
+    private Agreement agreement(LedgerGaps gaps, String path) throws IOException {
         try {
-            return gaps.unsealed(path).isEmpty()
+            boolean isSettled = gaps.unsealed(path).isEmpty()
                     && gaps.missing(path).isEmpty()
                     && reservations.find(gaps.generations(path)).isEmpty();
+            return isSettled ? Agreement.SETTLED : Agreement.BEHIND;
         } catch (UncheckedIOException e) {
-            LOG.error("the ledger can't follow the file {} of {}: {}", path, dataset, e.getMessage());
-            return true;
+            LOG.error("the ledger can't follow the file {} of {} yet: {}", path, dataset, e.getMessage());
+            return Agreement.UNKNOWN;
         }
     }
 
@@ -312,8 +325,11 @@ final class FollowChanges {
         List<Claim> claims = new ArrayList<>();
         Set<String> settled = new HashSet<>();
         for (String path : taken) {
-            if (isSettled(gaps, path)) {
+            Agreement agreement = agreement(gaps, path);
+            if (agreement == Agreement.SETTLED) {
                 settled.add(path);
+            }
+            if (agreement != Agreement.BEHIND) {
                 continue;
             }
             Optional<Version> version = gaps.unsealed(path);
