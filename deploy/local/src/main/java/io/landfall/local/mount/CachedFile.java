@@ -27,8 +27,8 @@ record CachedFile(Path name, Path content, Instant modified, State state) {
         return name.startsWith(root) ? Optional.of(root.relativize(name)) : Optional.empty();
     }
 
-    /** Landfall's own markers, indexes and temporary files are hidden, or in a hidden folder. */
+    /** Landfall's own markers, indexes and temporary files are hidden, or in a hidden folder. The inbox's archive has people's files. */
     static boolean isHidden(Path path) {
-        return ("/" + path).contains("/.");
+        return ("/" + path).replace("/inbox/.archive/", "/").contains("/.");
     }
 }

@@ -104,7 +104,7 @@ public final class CloudMount {
 
     /** A guard for one life of the process that mounts. */
     public UploadGuard guard(ProcessSpec mount) {
-        return new UploadGuard(uploads(), new RcloneFiles(remote(), options(), mount));
+        return new UploadGuard(uploads(), new RcloneFiles(remote(), options(), mount), kept());
     }
 
     /** How long rclone keeps a listing: a file that still grows is seen to grow within the settle time. */

@@ -16,6 +16,8 @@ import java.util.Optional;
  * becomes a {@linkplain KeptCopies kept copy}. Run it only while rclone does not run.
  */
 final class RecoverCache {
+    private static final int MAX_ATTEMPTS = 3;
+
     private final PendingUploads uploads;
     private final CloudFiles cloud;
     private final KeptCopies kept;
@@ -73,24 +75,26 @@ final class RecoverCache {
     }
 
     private void recover(CachedFile file, Path path, Listings listings) throws IOException, InterruptedException {
-        Files.deleteIfExists(download);
-        Optional<CloudFiles.Entry> other;
-        try {
-            other = listings.find(path);
-            if (other.isPresent()) {
-                cloud.download(other.get(), download);
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+            Files.deleteIfExists(download);
+            Optional<CloudFiles.Entry> other;
+            try {
+                other = listings.find(path);
+                if (other.isPresent()) {
+                    cloud.download(other.get(), download);
+                }
+            } catch (IOException e) {
+                reachCloud(); // throws if this is an outage
+                continue;
             }
-        } catch (IOException e) {
-            // Unless this is an outage, one file that can't be read must not prevent the mount for ever.
-            reachCloud();
-            keep(file, path);
+            if (other.isPresent()) {
+                keepBoth(file, other.get());
+            } else if (file.state() == State.UNVERIFIED) {
+                keep(file, path);
+            }
             return;
         }
-        if (other.isPresent()) {
-            keepBoth(file, other.get());
-        } else if (file.state() == State.UNVERIFIED) {
-            keep(file, path);
-        }
+        keep(file, path); // one file that can't be read must not prevent the mount for ever
     }
 
     private void keepBoth(CachedFile file, CloudFiles.Entry other) throws IOException {

@@ -2,6 +2,8 @@ package io.landfall.local.mount;
 
 import io.landfall.contract.text.FileErrors;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ public final class UploadGuard {
 
     private final PendingUploads uploads;
     private final CloudFiles cloud;
+    private final KeptCopies kept;
     private final Map<CachedFile, Target> targets = new HashMap<>();
     private long round;
 
@@ -33,9 +36,10 @@ public final class UploadGuard {
         private CloudFiles.@Nullable Entry harmless;
     }
 
-    UploadGuard(PendingUploads uploads, CloudFiles cloud) {
+    UploadGuard(PendingUploads uploads, CloudFiles cloud, KeptCopies kept) {
         this.uploads = uploads;
         this.cloud = cloud;
+        this.kept = kept;
     }
 
     /** Why rclone must be ended now. It asks the cloud only about files that were already pending at the last call. */
@@ -91,22 +95,36 @@ public final class UploadGuard {
             target.last = other; // some clouds show our own upload as it grows
             return false;
         }
-        if (!isStartOf(file, other)) {
+        if (!mayOverwrite(file, other)) {
             return true;
         }
         target.harmless = other;
         return false;
     }
 
-    private boolean isStartOf(CachedFile file, CloudFiles.Entry other) throws IOException, InterruptedException {
+    /** The start of our file is our own upload. If it has whole lines, someone may have removed the last rows, so it is kept. */
+    private boolean mayOverwrite(CachedFile file, CloudFiles.Entry other) throws IOException, InterruptedException {
         Path download = uploads.cache().resolve("guard.download");
         Files.deleteIfExists(download);
         try {
             cloud.download(other, download);
             long firstDifference = Files.mismatch(file.content(), download);
-            return firstDifference < 0 || firstDifference == Files.size(download);
+            boolean isStart = firstDifference == Files.size(download);
+            if (isStart && firstDifference > 0 && touchesLineBreak(file.content(), firstDifference)) {
+                kept.keep(download, KeptCopies.Reason.REPLACED, other.modified(), other.path());
+            }
+            return isStart || firstDifference < 0;
         } finally {
             Files.deleteIfExists(download);
+        }
+    }
+
+    /** Two bytes on each side, since a line break has two in UTF-16. */
+    private static boolean touchesLineBreak(Path file, long position) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(Math.max(0, position - 2));
+            String around = new String(in.readNBytes(4), StandardCharsets.ISO_8859_1);
+            return around.contains("\n") || around.contains("\r");
         }
     }
 }

@@ -18,6 +18,7 @@ final class FakeCloud implements CloudFiles {
     boolean isAway;
     boolean refusesDownloads;
     int requests;
+    int failingRequest;
     Path root = Path.of("cloud/landfall");
 
     private final Map<Path, Entry> entries = new HashMap<>();
@@ -74,7 +75,7 @@ final class FakeCloud implements CloudFiles {
 
     private void request(boolean fails) throws IOException {
         requests++;
-        if (fails) {
+        if (fails || requests == failingRequest) {
             throw new IOException("refused");
         }
     }

@@ -123,6 +123,20 @@ class RecoverCacheTest {
     }
 
     @Test
+    void oneFailedListingCostsNoUpload() throws Exception {
+        cloud.pending(MAY, "ours");
+        cloud.failingRequest = 2;
+        assertThat(recover()).isEmpty();
+        assertThat(cloud.uploads.list()).containsExactly(CACHED);
+    }
+
+    @Test
+    void keepsAnArchivedFileWhoseNoteIsLost() throws Exception {
+        cloud.cache("inbox/.archive/may.csv", "ours", "");
+        assertThat(recover()).containsExactly("maybe-damaged/2026-05-31T120000Z/inbox/.archive/may.csv=ours");
+    }
+
+    @Test
     void doesNotReplaceAFileThatItCannotCopy() throws Exception {
         cloud.pending(MAY, "ours");
         cloud.put(MAY, "theirs", -60);

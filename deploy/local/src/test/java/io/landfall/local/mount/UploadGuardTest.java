@@ -8,17 +8,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UploadGuardTest {
     private static final String MAY = "inbox/may.csv";
 
     private FakeCloud cloud;
+    private KeptCopies kept;
     private UploadGuard guard;
 
     @BeforeEach
     void writeAFile(@TempDir Path cache) throws Exception {
         cloud = new FakeCloud(cache);
-        guard = new UploadGuard(cloud.uploads, cloud);
+        kept = new KeptCopies(cache.resolve("kept"));
+        guard = new UploadGuard(cloud.uploads, cloud, kept);
         cloud.pending(MAY, "ours");
         assertSafe(1);
     }
@@ -66,6 +69,16 @@ class UploadGuardTest {
             cloud.put(MAY, "ours".substring(0, bytes), bytes);
             assertSafe(3);
         }
+        assertThat(kept.list()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sum\r\n100", "sum\r\n100\r\n"})
+    void keepsACloudFileThatOnlyLacksTheLastRows(String theirs) throws Exception {
+        cloud.pending(MAY, "sum\r\n100\r\n200\r\n");
+        cloud.put(MAY, theirs, 60);
+        assertSafe(4);
+        assertThat(kept.folder().resolve("replaced/2026-05-31T120100Z/" + MAY)).content().isEqualTo(theirs);
     }
 
     @Test
