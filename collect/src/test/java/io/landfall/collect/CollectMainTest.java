@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The collector as a process of its own. */
-class CollectMainTest extends CollectorFixture {
+class CollectMainTest extends BrokerFixture {
     private Process collector(String secrets) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -2,14 +2,14 @@ package io.landfall.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.collect.handover.CommandTopic;
+import io.landfall.collect.handover.CommandsInMemory;
 import io.landfall.collect.handover.JobCommands;
 import io.landfall.collect.http.ApiClient;
 import io.landfall.collect.http.ApiSecrets;
 import io.landfall.collect.login.Logins;
-import io.landfall.collect.topic.Brokers;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
@@ -19,7 +19,6 @@ import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.contract.source.CollectedInput;
 import io.landfall.contract.source.CollectedInputs;
 import io.landfall.servers.FolderAsHdfs;
-import io.landfall.servers.KafkaBroker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,40 +28,18 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a collector talks to: a real broker, an API, and a folder behind WebHDFS. The test takes the place of the job. */
+/** What a collector talks to: an API, and a folder behind WebHDFS. The test takes the place of the job. */
 public abstract class CollectorFixture {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-    @SuppressWarnings("NullAway.Init") // set by the extension
-    protected static KafkaBroker broker;
-
-    @SuppressWarnings("NullAway.Init") // set by the extension
-    protected static SharedBroker shared;
-
-    @RegisterExtension
-    static final BeforeAllCallback STARTS_BROKER = context -> {
-        shared = context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).computeIfAbsent(SharedBroker.class);
-        broker = shared.broker();
-    };
 
     /** Also the name of the test's topic. */
     protected final String dataset = "rows-" + UUID.randomUUID();
@@ -75,7 +52,7 @@ public abstract class CollectorFixture {
     protected TestingApi api;
     protected ApiClient client;
     protected JobCommands job;
-    private KafkaConsumer<String, String> commands;
+    private CommandTopic commands;
     private final List<Thread> threads = new ArrayList<>();
     private final List<String> announced = new ArrayList<>();
 
@@ -86,12 +63,12 @@ public abstract class CollectorFixture {
         api = new TestingApi();
         client = new ApiClient(
                 List.of(api.host()), ApiSecrets.of("key@127.0.0.1=12ab34"), Logins.of(""), Optional.empty(), TIMEOUT);
-        job = JobCommands.on(broker.address());
-        commands = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", broker.address(), "auto.offset.reset", "earliest", "fetch.max.wait.ms", 20),
-                new StringDeserializer(),
-                new StringDeserializer());
-        commands.assign(List.of(new TopicPartition(EventType.COMMAND.topic(), 0)));
+        commands = commandTopic();
+        job = commands.sender();
+    }
+
+    CommandTopic commandTopic() {
+        return new CommandsInMemory();
     }
 
     @AfterEach
@@ -134,16 +111,6 @@ public abstract class CollectorFixture {
         return Clock.fixed(Instant.parse(time + ":00Z"), ZoneOffset.UTC);
     }
 
-    /** Collects in the background, as the collector's process does. */
-    protected final void collect(DatasetContract contract) {
-        collect(contract, new Brokers(broker.address(), Set.of(), Logins.of("")));
-    }
-
-    protected final void collect(DatasetContract contract, Brokers brokers) {
-        CollectDataset.Means means = new CollectDataset.Means(job, client, brokers, new AtomicInteger(1));
-        start(new CollectDataset(contract, Instant.EPOCH, hdfs, means, Clock.systemUTC()));
-    }
-
     protected final void start(Runnable work) {
         Thread thread = new Thread(work, dataset);
         threads.add(thread);
@@ -166,13 +133,9 @@ public abstract class CollectorFixture {
             assertThat(SteadyTime.now())
                     .as("the time; the note is '%s'", note())
                     .isBefore(deadline);
-            for (ConsumerRecord<String, String> command : commands.poll(Duration.ofMillis(20))) {
-                if (command.key().equals(dataset)) {
-                    announced.add(Json.mapper()
-                            .readTree(command.value())
-                            .at("/arguments/list")
-                            .asText());
-                }
+            for (byte[] command : commands.poll(dataset, Duration.ofMillis(20))) {
+                announced.add(
+                        Json.mapper().readTree(command).at("/arguments/list").asText());
             }
         }
     }

@@ -27,7 +27,7 @@ public final class JobCommands implements AutoCloseable {
 
     private final Producer<String, CloudEvent> kafka;
 
-    private JobCommands(Producer<String, CloudEvent> kafka) {
+    JobCommands(Producer<String, CloudEvent> kafka) {
         this.kafka = kafka;
     }
 

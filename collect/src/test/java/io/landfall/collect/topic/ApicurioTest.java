@@ -2,7 +2,7 @@ package io.landfall.collect.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.collect.CollectorFixture;
+import io.landfall.collect.BrokerFixture;
 import io.landfall.collect.http.ApiClient;
 import io.landfall.collect.http.ApiSecrets;
 import io.landfall.contract.json.Json;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real Apicurio registry behind Caddy with TLS and a password. The messages have the forms that its serializer writes. */
 @Tag("long")
-class ApicurioTest extends CollectorFixture {
+class ApicurioTest extends BrokerFixture {
     private static final Path LIB = Path.of("../deploy/registry/target/lib").toAbsolutePath();
     private static final String ROW = "{\"level\":7,\"place\":{\"unit\":\"M\"},\"unit\":\"FT\"}";
     private static final String RECORD = "0e0002";

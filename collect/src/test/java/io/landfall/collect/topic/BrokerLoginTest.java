@@ -2,7 +2,7 @@ package io.landfall.collect.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.collect.CollectorFixture;
+import io.landfall.collect.BrokerFixture;
 import io.landfall.collect.login.Logins;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 /** A real broker with SASL and TLS. */
-class BrokerLoginTest extends CollectorFixture {
+class BrokerLoginTest extends BrokerFixture {
     private void read(String host, Set<String> listed, Logins logins) {
         collect(
                 contract("type: kafka, host: '" + host + "'", "topic: " + dataset, "closes: 1s"),

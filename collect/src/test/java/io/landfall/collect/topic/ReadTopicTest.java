@@ -2,7 +2,7 @@ package io.landfall.collect.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.collect.CollectorFixture;
+import io.landfall.collect.BrokerFixture;
 import io.landfall.collect.handover.Obstacle;
 import io.landfall.collect.login.Logins;
 import io.landfall.contract.dataset.DatasetContract;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
-class ReadTopicTest extends CollectorFixture {
+class ReadTopicTest extends BrokerFixture {
     private void read(boolean fromStart) {
         collect(contract("type: kafka, host: landfall", "topic: " + dataset, "closes: 1s", "fromStart: " + fromStart));
     }
