@@ -14,13 +14,11 @@ import io.landfall.publish.ledger.PublishLedger;
 import io.landfall.publish.postgres.PostgresTarget;
 import io.landfall.publish.server.PostgresServer;
 import io.landfall.servers.FolderAsHdfs;
-import io.landfall.servers.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -31,10 +29,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A ledger with its parts, from which a real PostgreSQL is filled. */
@@ -42,31 +41,22 @@ public abstract class PublishedRowsFixture {
     protected static final LocalDate DAY = LocalDate.of(2026, 1, 2);
     protected static final Instant SEALED = Instant.parse("2026-01-02T03:04:05Z");
 
-    @TempDir
-    private static Path home;
+    @SuppressWarnings("NullAway.Init") // set by the extension
+    private static SharedDatabases shared;
 
-    protected static PostgresServer server;
+    @RegisterExtension
+    static final BeforeAllCallback STARTS_DATABASES = context -> shared =
+            context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).computeIfAbsent(SharedDatabases.class);
 
     @TempDir
     protected Path hdfs;
 
     protected FolderAsHdfs files;
 
-    @BeforeAll
-    static void startsPostgresql() throws Exception {
-        int port = ServerProcess.freePort();
-        server = PostgresServer.start(home.resolve("postgres"), port);
-    }
-
-    @AfterAll
-    static void stopsPostgresql() {
-        server.close();
-    }
-
     @BeforeEach
     protected void startsWithAnEmptyDatabase() throws Exception {
         files = new FolderAsHdfs(hdfs);
-        execute("DROP SCHEMA IF EXISTS landfall CASCADE");
+        shared.reset();
     }
 
     @AfterEach
@@ -77,15 +67,16 @@ public abstract class PublishedRowsFixture {
     private static Properties login(String user) throws IOException {
         Properties login = new Properties();
         login.setProperty("user", user);
-        login.setProperty("password", server.password(user));
+        login.setProperty("password", shared.server().password(user));
         return login;
     }
 
     protected static Connection connect(String user) throws SQLException, IOException {
-        return DriverManager.getConnection(server.url(), login(user));
+        return shared.connect(user);
     }
 
     protected static PostgresTarget postgres() throws Exception {
+        PostgresServer server = shared.server();
         return PostgresTarget.open(server.url(), login(PostgresServer.OWNER), server.password(PostgresServer.READER));
     }
 
@@ -115,8 +106,7 @@ public abstract class PublishedRowsFixture {
     }
 
     protected static List<String> read(String sql) throws Exception {
-        try (Connection reader = connect(PostgresServer.READER);
-                Statement statement = reader.createStatement()) {
+        try (Statement statement = shared.reader().createStatement()) {
             return values(statement, sql);
         }
     }
@@ -151,8 +141,7 @@ public abstract class PublishedRowsFixture {
     protected final Part part(Part.Kind kind, String path, String select) throws Exception {
         Path part = hdfs.resolve(path);
         Files.createDirectories(part.getParent());
-        try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
-                Statement statement = duckdb.createStatement()) {
+        try (Statement statement = shared.duckdb().createStatement()) {
             statement.execute("COPY (" + select + ") TO '" + part + "' (FORMAT parquet)");
         }
         return new Part(kind, path, 1, Files.size(part));

@@ -17,18 +17,38 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProgramsTest {
-    /** Not JUnit's: the server may run as another user, who has to reach it. */
+    /** For the programs that are brought, which take seconds to unpack. */
+    private static Path shared;
+
     private Path folder;
+
+    @BeforeAll
+    static void makeSharedFolder() throws IOException {
+        shared = openFolder();
+    }
+
+    @AfterAll
+    static void deleteSharedFolder() throws IOException {
+        FolderTree.remove(shared);
+    }
 
     @BeforeEach
     void makeFolder() throws IOException {
-        folder = Files.createTempDirectory("programs");
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        folder = openFolder();
+    }
+
+    /** Not JUnit's: the server may run as another user, who has to reach it. */
+    private static Path openFolder() throws IOException {
+        return Files.setPosixFilePermissions(
+                Files.createTempDirectory("programs"), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     @AfterEach
@@ -39,13 +59,13 @@ class ProgramsTest {
     /** Machines with nothing but Java have only these. */
     @Test
     void thoseThatAreBroughtKnowLettersOfEveryAlphabet() throws Exception {
-        Programs brought = Programs.brought(folder.resolve("programs"));
+        Programs brought = Programs.brought(shared.resolve("programs"));
         int port = ServerProcess.freePort();
         try (PostgresServer server = PostgresServer.start(folder, port, brought, Optional.empty())) {
             assertThat(answer(server, "SELECT lower('ЁЖ') || current_setting('server_version_num')::int / 10000"))
                     .isEqualTo("ёж" + brought.version());
         }
-        assertThat(Programs.forData(folder.resolve("data"), folder.resolve("programs"))
+        assertThat(Programs.forData(folder.resolve("data"), shared.resolve("programs"))
                         .version())
                 .as("the data stay with their version, whatever else is installed")
                 .isEqualTo(brought.version());
@@ -53,11 +73,12 @@ class ProgramsTest {
 
     /** A second address of loopback stands for another machine. */
     @Test
+    @Tag("heavy")
     void otherMachinesNeedTlsAndAUserOfTheirOwnAndGetARenewedCertificate() throws Exception {
         RemoteAccess remote = new RemoteAccess("127.0.0.2", folder.resolve("cert.pem"), folder.resolve("key.pem"));
         assertThatThrownBy(() -> remote.prepare(folder)).hasMessageContaining("cert.pem is no readable PEM file");
         certify();
-        Programs brought = Programs.brought(folder.resolve("programs"));
+        Programs brought = Programs.brought(shared.resolve("programs"));
         try (PostgresServer server =
                 PostgresServer.start(folder, ServerProcess.freePort(), brought, Optional.of(remote))) {
             String password = server.password(PostgresServer.OWNER);
@@ -129,7 +150,7 @@ class ProgramsTest {
     void dataOfAVersionThatIsNotInstalledAreNotTouched() throws Exception {
         Path data = Files.createDirectories(folder.resolve("data"));
         Files.writeString(data.resolve("PG_VERSION"), "9\n");
-        assertThatThrownBy(() -> Programs.forData(data, folder.resolve("programs")))
+        assertThatThrownBy(() -> Programs.forData(data, shared.resolve("programs")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is of PostgreSQL 9, which is not on this machine: install it");
     }
