@@ -12,6 +12,7 @@ import io.landfall.report.job.ReportOutcome.Ready;
 import io.landfall.report.job.ReportOutcome.Refused;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.pdf.LibreOffice;
+import io.landfall.report.pdf.TestOffice;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -33,8 +34,8 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,15 +52,14 @@ class ClimateSummaryTest {
     private static TestWarehouse warehouse;
     private static Path outbox;
     private static ReportJob job;
-    private static ReportJob printingJob;
+    private static Path printedOutbox;
 
     @BeforeAll
     static void sealTwoGenerationsAmongDebris(@TempDir Path folder) {
         warehouse = new TestWarehouse(folder.resolve("hdfs"));
         outbox = folder.resolve("outbox");
         job = warehouse.job(SPARK, TestWarehouse.DATASETS, outbox);
-        printingJob = TestWarehouse.job(
-                SPARK, warehouse.root().toUri(), TestWarehouse.DATASETS, outbox, LibreOffice.installed());
+        printedOutbox = folder.resolve("printed");
 
         FileRef superseded = TestWarehouse.file("climate-daily", "weather.csv", 1);
         warehouse.seal(superseded, rows(2922), Map.of(), warehouse.part(superseded, 0, hot(TYPED)));
@@ -77,11 +77,6 @@ class ClimateSummaryTest {
         warehouse.enter(failed, Status.FAILED, rows(1), Map.of(), warehouse.part(failed, 0, hot(TYPED)));
         FileRef shared = TestWarehouse.file("climate-daily", "shares-a-part.csv", 1);
         warehouse.seal(shared, rows(0), Map.of(), first);
-    }
-
-    @AfterAll
-    static void removeTheProfileOfLibreOffice() throws IOException {
-        printingJob.close();
     }
 
     @Test
@@ -107,17 +102,23 @@ class ClimateSummaryTest {
     }
 
     @Test
+    @Tag("heavy")
     void printsTheDocumentAsPdf() throws Exception {
-        Ready report = weather();
-        assertThat(DocumentTexts.pdf(document(report, "pdf")))
+        Ready report = printedWeather();
+        assertThat(DocumentTexts.pdf(DocumentTexts.of(printedOutbox, report, "pdf")))
                 .contains(oracle("Seattle", WHOLE_FROM, WHOLE_TO).get(0).replace('|', ' '));
+        assertThat(DocumentTexts.docx(DocumentTexts.of(printedOutbox, report, "docx")))
+                .containsSubsequence(oracle("Seattle", WHOLE_FROM, WHOLE_TO));
+        assertThat(printedWeather()).isEqualTo(report);
+        assertOnlyWholeDocuments(printedOutbox);
     }
 
     @Test
+    @Tag("heavy")
     void namesThePagesOfItsChapters() throws Exception {
-        Ready report = weather();
+        Ready report = printedWeather();
         Map<String, Integer> chapters = new LinkedHashMap<>();
-        for (String line : DocumentTexts.docx(document(report, "docx"))) {
+        for (String line : DocumentTexts.docx(DocumentTexts.of(printedOutbox, report, "docx"))) {
             Matcher entry = Pattern.compile("(.+)\t(\\d+)").matcher(line);
             if (entry.matches()) {
                 chapters.put(entry.group(1), Integer.parseInt(entry.group(2)));
@@ -125,7 +126,7 @@ class ClimateSummaryTest {
         }
 
         assertThat(chapters).containsKeys("All stations", "Seattle", "How the figures are made");
-        try (PDDocument printed = Loader.loadPDF(document(report, "pdf").toFile())) {
+        try (PDDocument printed = Loader.loadPDF(DocumentTexts.of(printedOutbox, report, "pdf").toFile())) {
             PDFTextStripper text = new PDFTextStripper();
             for (Map.Entry<String, Integer> chapter : chapters.entrySet()) {
                 text.setStartPage(chapter.getValue());
@@ -232,7 +233,11 @@ class ClimateSummaryTest {
     @Test
     void leavesOnlyWholeDocumentsInTheOutbox() throws Exception {
         weather();
-        try (Stream<Path> files = Files.list(outbox.resolve("climate-daily"))) {
+        assertOnlyWholeDocuments(outbox);
+    }
+
+    private static void assertOnlyWholeDocuments(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder.resolve("climate-daily"))) {
             assertThat(files.map(file -> String.valueOf(file.getFileName())))
                     .contains("climate-daily_2012-01-01_2015-12-31_" + WEATHER.key() + ".docx")
                     .allMatch(name -> name.matches("[a-z0-9_-]+\\.(docx|xlsx|pdf|json)"));
@@ -284,9 +289,14 @@ class ClimateSummaryTest {
         return shared;
     }
 
-    /** The one report that is printed. */
     private static Ready weather() throws IOException {
-        return (Ready) printingJob.run(new ReportScope.FileReport(WEATHER));
+        return ready(new ReportScope.FileReport(WEATHER));
+    }
+
+    private static Ready printedWeather() throws IOException {
+        Optional<LibreOffice> printer = Optional.of(TestOffice.office());
+        return (Ready) TestWarehouse.job(SPARK, warehouse.root().toUri(), TestWarehouse.DATASETS, printedOutbox, printer)
+                .run(new ReportScope.FileReport(WEATHER));
     }
 
     private static Ready ready(ReportScope request) throws IOException {

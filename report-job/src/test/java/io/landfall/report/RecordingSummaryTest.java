@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Makes the report of the sample's recording, and compares its figures with DuckDB's over the same rows. */
+@Tag("heavy")
 class RecordingSummaryTest {
     private static final String FORMULA = "=HYPERLINK(\"http://example.org\",\"x\")";
     private static final List<String> MEASURED =

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,18 @@ class ShippedFormsTest {
     private final List<String> warnings = new ArrayList<>();
 
     @Test
-    void haveNoMistakeAndTheCheckFindsThoseOfOthers(@TempDir Path forms) throws IOException {
+    @Tag("heavy")
+    void haveNoMistake() throws IOException {
+        for (String name : FormFolder.names(FORMS)) {
+            assertThat(CheckForms.problems(SPARK, FORMS, name, TestWarehouse.DATASETS, "en", warnings::add))
+                    .as(name)
+                    .isEmpty();
+        }
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void theCheckFindsTheMistakesOfOthers(@TempDir Path forms) throws IOException {
         Path form = Files.createDirectories(forms.resolve("letter"));
         Files.writeString(
                 form.resolve("form.yaml"),
@@ -37,12 +49,6 @@ class ShippedFormsTest {
             }
             document.write(target);
         }
-        for (String name : FormFolder.names(FORMS)) {
-            assertThat(CheckForms.problems(SPARK, FORMS, name, TestWarehouse.DATASETS, "en", warnings::add))
-                    .as(name)
-                    .isEmpty();
-        }
-        assertThat(warnings).isEmpty();
         assertThat(CheckForms.problems(SPARK, forms, "letter", datasets(forms), "en", warnings::add))
                 .hasSize(6)
                 .anyMatch(problem ->

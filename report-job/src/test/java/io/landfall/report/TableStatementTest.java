@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.landfall.contract.layout.FileRef;
 import io.landfall.report.job.ReportOutcome.Ready;
-import io.landfall.report.pdf.LibreOffice;
+import io.landfall.report.pdf.TestOffice;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -23,6 +22,7 @@ import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.xssf.usermodel.XSSFCell;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,15 +61,9 @@ class TableStatementTest {
     }
 
     @Test
-    void hasTheValuesThatLibreOfficeCalculates() throws Exception {
-        TestWarehouse warehouse = new TestWarehouse(folder.resolve("hdfs"));
-        seal(warehouse, "BIGINT", "('2026-01-05', 'tea', 100), ('2026-01-09', 'tea', 20), ('2026-01-07', '=rice', 40)");
-        seal(warehouse, "DECIMAL(9,1)", "('2026-02-02', 'tea', 37.5), (NULL, 'salt', 2.5)");
-        Path outbox = folder.resolve("outbox");
-        Ready report = (Ready) warehouse
-                .job(SPARK, folder, outbox)
-                .run(TestWarehouse.period("sales", Optional.empty(), Optional.empty(), "c"));
-        Path workbook = DocumentTexts.of(outbox, report, "xlsx");
+    void addsUpEachMonthAndAllOfThem() throws Exception {
+        Path workbook = statement();
+
 
         assertThat(workbook).hasFileName("Statement Sales, 2026-01-05 to 2026-02-02.xlsx");
         assertThat(DocumentTexts.xlsx(workbook, "Statement"))
@@ -82,6 +76,13 @@ class TableStatementTest {
                         "1|tea|2026-02-02|37.5|393.75|18.8%",
                         "No date|||||",
                         "Total|||200|2,100.00|100.0%");
+    }
+
+    @Test
+    @Tag("heavy")
+    void hasTheValuesThatLibreOfficeCalculates() throws IOException {
+        Path workbook = statement();
+
         Map<String, Double> written = formulas(workbook);
         assertThat(formulas(recalculated(workbook)))
                 .hasSize(16)
@@ -103,6 +104,17 @@ class TableStatementTest {
                 .contains("wrong.sql", "costs");
     }
 
+    private Path statement() throws IOException {
+        TestWarehouse warehouse = new TestWarehouse(folder.resolve("hdfs"));
+        seal(warehouse, "BIGINT", "('2026-01-05', 'tea', 100), ('2026-01-09', 'tea', 20), ('2026-01-07', '=rice', 40)");
+        seal(warehouse, "DECIMAL(9,1)", "('2026-02-02', 'tea', 37.5), (NULL, 'salt', 2.5)");
+        Path outbox = folder.resolve("outbox");
+        Ready report = (Ready) warehouse
+                .job(SPARK, folder, outbox)
+                .run(TestWarehouse.period("sales", Optional.empty(), Optional.empty(), "c"));
+        return DocumentTexts.of(outbox, report, "xlsx");
+    }
+
     private static void seal(TestWarehouse warehouse, String type, String rows) {
         FileRef file = TestWarehouse.file("sales", type + ".csv", 1);
         warehouse.sealUnder(
@@ -116,36 +128,15 @@ class TableStatementTest {
     }
 
     /** LibreOffice gets the formulas without their values, or it might keep them. */
-    private Path recalculated(Path workbook) throws Exception {
+    private Path recalculated(Path workbook) throws IOException {
         Path bare = folder.resolve("bare.xlsx");
         try (XSSFWorkbook book = open(workbook);
                 OutputStream target = Files.newOutputStream(bare)) {
             formulaCells(book).forEach(cell -> ((XSSFCell) cell).getCTCell().unsetV());
             book.write(target);
         }
-        Process office = new ProcessBuilder(
-                        "soffice",
-                        "-env:UserInstallation=" + folder.resolve("profile").toUri(),
-                        "--headless",
-                        "--convert-to",
-                        "xlsx",
-                        "--outdir",
-                        folder.resolve("calculated").toString(),
-                        bare.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile())
-                .start();
-        try {
-            assertThat(office.waitFor(3, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            office.descendants().forEach(ProcessHandle::destroyForcibly);
-            office.destroyForcibly();
-        }
-        Path result = folder.resolve("calculated/bare.xlsx");
-        assertThat(result)
-                .as(Files.readString(folder.resolve("log")) + LibreOffice.REMEDY)
-                .exists();
-        return result;
+        return Files.write(
+                folder.resolve("calculated.xlsx"), TestOffice.office().calculate(Files.readAllBytes(bare), "en"));
     }
 
     private static Map<String, Double> formulas(Path workbook) throws IOException {

@@ -2,9 +2,9 @@ package io.landfall.report.calculation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.landfall.report.pdf.LibreOffice;
+import io.landfall.report.pdf.TestOffice;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,6 +20,7 @@ import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellUtil;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RareFunctionsTest {
@@ -44,11 +45,11 @@ class RareFunctionsTest {
     }
 
     @Test
+    @Tag("heavy")
     void poiGivesTheValuesOfLibreOffice() throws IOException {
-        assumeTrue(LibreOffice.installed().isPresent(), "LibreOffice is not installed");
+        LibreOffice office = TestOffice.office();
         List<Case> cases = cases("same");
-        try (LibreOffice office = LibreOffice.installed().orElseThrow();
-                XSSFWorkbook found = withPoi(cases, "en");
+        try (XSSFWorkbook found = withPoi(cases, "en");
                 XSSFWorkbook expected =
                         new XSSFWorkbook(new ByteArrayInputStream(office.calculate(workbook(cases), "en")))) {
             assertThat(values(found, cases)).containsExactlyElementsOf(values(expected, cases));

@@ -2,11 +2,11 @@ package io.landfall.report.excel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.form.LocalText;
 import io.landfall.report.pdf.LibreOffice;
+import io.landfall.report.pdf.TestOffice;
 import io.landfall.report.query.ResultTable;
 import io.landfall.report.query.Results;
 import io.landfall.report.template.Formats;
@@ -50,6 +50,7 @@ import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,8 +207,9 @@ class ExcelReportTest {
     }
 
     @Test
+    @Tag("heavy")
     void libreOfficeSkipsSubtotalsTooAndPrintsNoExtract() throws IOException {
-        assumeTrue(LibreOffice.installed().isPresent(), "LibreOffice is not installed");
+        LibreOffice office = TestOffice.office();
         writeGroups(
                 "=MAX(0,Amounts*2)",
                 "=AVERAGEIF(Shops,A1,C2:C2)|=SUMPRODUCT(B2:B2/COUNTIF(A2:A2,A2:A2))|=QUARTILE(Amounts,2)"
@@ -215,19 +217,17 @@ class ExcelReportTest {
                         + "|=AVERAGEIF(A2:A2,A1,OFFSET(A2:A2,0,1))|=SUMPRODUCT(SUMIF(A2:A2,INDEX(A2:B2,0,1),B2:B2))"
                         + "|=SUMPRODUCT(MAX((Shops=A1)*ROW(Shops)))|=SUMPRODUCT(--(Beside>Limit))");
         sheet.setFitToPage(true);
-        try (LibreOffice office = LibreOffice.installed().orElseThrow()) {
-            byte[] filled = new ExcelReport(
-                            saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
-                    .fill("", List::of);
-            ByteArrayOutputStream pdf = new ByteArrayOutputStream();
-            office.print(Files.write(folder.resolve("filled.xlsx"), filled), "ru", pdf);
+        byte[] filled = new ExcelReport(
+                        saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
+                .fill("", List::of);
+        ByteArrayOutputStream pdf = new ByteArrayOutputStream();
+        office.print(Files.write(folder.resolve("filled.xlsx"), filled), "ru", pdf);
 
-            assertThat(lines(new XSSFWorkbook(new ByteArrayInputStream(filled)).getSheetAt(0)))
-                    .contains("North|30|60")
-                    .endsWith("40|80|30|40|8|20|140|3|2");
-            try (PDDocument printed = Loader.loadPDF(pdf.toByteArray())) {
-                assertThat(printed.getNumberOfPages()).isEqualTo(1);
-            }
+        assertThat(lines(new XSSFWorkbook(new ByteArrayInputStream(filled)).getSheetAt(0)))
+                .contains("North|30|60")
+                .endsWith("40|80|30|40|8|20|140|3|2");
+        try (PDDocument printed = Loader.loadPDF(pdf.toByteArray())) {
+            assertThat(printed.getNumberOfPages()).isEqualTo(1);
         }
     }
 
@@ -240,20 +240,19 @@ class ExcelReportTest {
     }
 
     @Test
+    @Tag("heavy")
     void aRangeThatReachesAnOperatorStaysInItsRow() throws IOException {
-        assumeTrue(LibreOffice.installed().isPresent(), "LibreOffice is not installed");
+        LibreOffice office = TestOffice.office();
         writeGroups(
                 "=MAX(0,(Amounts)*2)|=MAX(0,2*INDEX(Amounts,0,1))|=MAX(0,Beside*2)"
                         + "|=LOOKUP(MAX(0,Amounts*2),{0,120})|=MAX(0,IF(Limit>0,Amounts,0)*2)",
                 "");
-        try (LibreOffice office = LibreOffice.installed().orElseThrow()) {
-            byte[] filled = new ExcelReport(
-                            saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
-                    .fill("", List::of);
+        byte[] filled = new ExcelReport(
+                        saved(), new GivenResults(), new Formats("ru", Map.of()), "ru", Optional.of(office))
+                .fill("", List::of);
 
-            assertThat(lines(new XSSFWorkbook(new ByteArrayInputStream(filled)).getSheetAt(0)))
-                    .contains("South|60" + "|120".repeat(5));
-        }
+        assertThat(lines(new XSSFWorkbook(new ByteArrayInputStream(filled)).getSheetAt(0)))
+                .contains("South|60" + "|120".repeat(5));
     }
 
     @Test

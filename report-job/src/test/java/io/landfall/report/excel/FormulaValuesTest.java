@@ -2,10 +2,10 @@ package io.landfall.report.excel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.landfall.contract.form.ChartFile;
 import io.landfall.report.pdf.LibreOffice;
+import io.landfall.report.pdf.TestOffice;
 import io.landfall.report.query.ResultTable;
 import io.landfall.report.query.Results;
 import io.landfall.report.template.Formats;
@@ -37,6 +37,7 @@ import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFTable;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.spark.sql.RowFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,17 +60,16 @@ class FormulaValuesTest {
     private record Case(boolean needsOffice, String formula, String value) {}
 
     @Test
+    @Tag("heavy")
     void withLibreOfficeTheWorkbookAndItsPdfHaveAllValues() throws IOException {
-        assumeTrue(LibreOffice.installed().isPresent(), "LibreOffice is not installed");
+        LibreOffice office = TestOffice.office();
         List<Case> cases = new ArrayList<>(cases());
         cases.add(new Case(false, "OFFSET(B1,ROW()-2,0)*2", "44")); // ordinary, but uses a value of LibreOffice
         ByteArrayOutputStream pdf = new ByteArrayOutputStream();
-        try (LibreOffice office = LibreOffice.installed().orElseThrow()) {
-            office.prepare();
-            byte[] filled = report(cases, Optional.of(office)).fill("", List::of);
-            assertValues(filled, cases);
-            office.print(Files.write(folder.resolve("filled.xlsx"), filled), "ru", pdf);
-        }
+        office.prepare();
+        byte[] filled = report(cases, Optional.of(office)).fill("", List::of);
+        assertValues(filled, cases);
+        office.print(Files.write(folder.resolve("filled.xlsx"), filled), "ru", pdf);
         try (PDDocument printed = Loader.loadPDF(pdf.toByteArray())) {
             PDFTextStripper text = new PDFTextStripper();
             text.setSortByPosition(true);
@@ -111,15 +111,20 @@ class FormulaValuesTest {
     }
 
     @Test
-    void refusesACircularReference() throws IOException {
+    void refusesACircularReference() {
+        assertRefusesACircle(Optional.empty());
+    }
+
+    @Test
+    @Tag("heavy")
+    void refusesACircularReferenceWithLibreOfficeToo() {
+        assertRefusesACircle(Optional.of(TestOffice.office()));
+    }
+
+    private void assertRefusesACircle(Optional<LibreOffice> office) {
         List<Case> circle = List.of(new Case(false, "SUM(B4:B5)+1", ""), new Case(false, "2*3", ""));
-        try (LibreOffice installed = LibreOffice.installed().orElse(null)) {
-            for (Optional<LibreOffice> office :
-                    List.of(Optional.<LibreOffice>empty(), Optional.ofNullable(installed))) {
-                assertThatThrownBy(() -> report(circle, office).fill("", List::of))
-                        .hasMessageContainingAll("Form!B4", "circular reference");
-            }
-        }
+        assertThatThrownBy(() -> report(circle, office).fill("", List::of))
+                .hasMessageContainingAll("Form!B4", "circular reference");
     }
 
     @ParameterizedTest

@@ -51,10 +51,12 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the loop on a real broker with fake reports. */
+@Tag("heavy")
 class EventLoopTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Map<String, String> DAILY = Map.of("dataset", "climate-daily");
