@@ -14,18 +14,31 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class AnySpellingTest {
     private static final int TABLES = Integer.getInteger("landfall.tables", 60);
+    private static final int FIRST_TABLES = 10;
     private static final int FILES = 8;
 
     @Test
     void everyFileOfAFamilyGivesTheSameRowsOrAQuestionWithARightAnswer() throws IOException {
+        assertFileFamilies(FIRST_TABLES);
+    }
+
+    @Test
+    @Tag("heavy")
+    void filesOfManyFamiliesRaiseFewQuestions() throws IOException {
+        assertThat(assertFileFamilies(TABLES)).isLessThan(TABLES * FILES / 50);
+    }
+
+    /** Returns how many files raised a question. */
+    private static int assertFileFamilies(int tables) throws IOException {
         int questions = 0;
-        for (int seed = 0; seed < TABLES; seed++) {
+        for (int seed = 0; seed < tables; seed++) {
             RandomTable table = new RandomTable(new Random(seed));
             DatasetContract contract = Reading.draft(Reading.file("clean.csv", Reading.utf8(table.clean())))
                     .contract();
@@ -50,14 +63,26 @@ class AnySpellingTest {
                         });
             }
         }
-        assertThat(questions).isLessThan(TABLES * FILES / 50);
+        return questions;
     }
 
     @ParameterizedTest
     @EnumSource(names = {"XLSX", "XLS", "ODS"})
     void everyWorkbookOfAFamilyGivesTheSameRowsOrAQuestionWithARightAnswer(FileFormat format) throws IOException {
+        assertWorkbookFamilies(format, FIRST_TABLES / 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"XLSX", "XLS", "ODS"})
+    @Tag("heavy")
+    void workbooksOfManyFamiliesRaiseFewQuestions(FileFormat format) throws IOException {
+        assertThat(assertWorkbookFamilies(format, TABLES / 2)).isLessThan(TABLES / 10);
+    }
+
+    /** Returns how many workbooks raised a question. */
+    private static int assertWorkbookFamilies(FileFormat format, int tables) throws IOException {
         int questions = 0;
-        for (int seed = 0; seed < TABLES / 2; seed++) {
+        for (int seed = 0; seed < tables; seed++) {
             RandomTable table = new RandomTable(new Random(seed));
             byte[] clean = table.cleanBook().as(format);
             DatasetContract ofBook = Reading.draft(Reading.file("clean", clean)).contract();
@@ -80,7 +105,7 @@ class AnySpellingTest {
                                 .returns(0L, Reading::rejected));
             }
         }
-        assertThat(questions).isLessThan(TABLES / 10);
+        return questions;
     }
 
     /** One reading for each way to answer. */

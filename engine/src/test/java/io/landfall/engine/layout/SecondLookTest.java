@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,6 +91,7 @@ class SecondLookTest {
     }
 
     @Test
+    @Tag("heavy")
     void recommendsRefusingMoreSumsThanItCanCheck() throws IOException {
         assertThat(Reading.question(SERIES, HEADER + GROUPED.repeat(36_000))
                         .choices()

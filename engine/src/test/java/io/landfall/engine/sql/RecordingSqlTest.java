@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recording of a flight with 200 channels: its SQL fits on a page, and Java comes to the same phases. */
+@Tag("heavy")
 class RecordingSqlTest {
     private static final int ROWS = 24_000;
     private static final int OTHERS = 191;

@@ -157,6 +157,7 @@ class SqlProcessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"len(range(250000000))", "repeat('x', 4000000000)"})
+    @Tag("heavy")
     void refusesWhatTakesTooMuchMemory(String term) throws Exception {
         SqlAnswer answer = run("CREATE VIEW result AS SELECT *, " + term + " AS n FROM input", Duration.ofMinutes(1));
 
@@ -169,6 +170,7 @@ class SqlProcessTest {
                 "SELECT a._row FROM input a, input b, input c, input d ORDER BY a.water + d.water",
                 "SELECT _row, levenshtein(repeat('ab', 60000), repeat('ba', 60000)) AS n FROM input"
             })
+    @Tag("heavy")
     void endsWhatTakesTooLong(String query) throws Exception {
         long begun = System.nanoTime();
         SqlAnswer answer = run("CREATE VIEW result AS " + query, Duration.ofSeconds(2));
@@ -255,6 +257,7 @@ class SqlProcessTest {
     }
 
     @Test
+    @Tag("heavy")
     void computesRowsOfALargeFileSideBySide() throws Exception {
         int each = ROWS_OF_A_LARGE_PART;
         SqlRequest request = overThreeParts(

@@ -7,13 +7,18 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.internal.verdict.Verdict;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.layout.Reading;
+import io.landfall.engine.trial.EvaluatedRuns;
+import io.landfall.engine.trial.EvaluatedRuns.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,9 +37,21 @@ class VerdictTest {
     private static final String LIMITS =
             "limits: [{column: heat, atMost: 90, seconds: 3}, {column: bar, atLeast: 2, atMost: 6, phase: run}, {column: rpm, atMost: 950}]";
 
+    private static EvaluatedRuns runs;
+
+    @BeforeAll
+    static void shareOneProcess(@TempDir Path folder) throws IOException {
+        runs = new EvaluatedRuns(folder);
+    }
+
+    @AfterAll
+    static void endTheProcess() throws IOException {
+        runs.close();
+    }
+
     @Test
     void failsARunAndKeepsItsRows() throws IOException {
-        Reading run = read("""
+        Reading tried = read("""
                 0.1,0,90,0
                 1.1,900,91,610
                 2.1,9000,,750
@@ -42,9 +59,10 @@ class VerdictTest {
                 4.1,900,92,150
                 5.1,900,90,600
                 """, LIMITS, "rules: [{formula: '[kpa] < 700', name: high, broken: warn}]");
+        Run run = runOf(tried);
 
-        assertThat(run.rows()).hasSize(6).contains("2.1|900.5||750|7.5|run");
-        assertThat(run.notes())
+        assertThat(tried.rows()).hasSize(6).contains("2.1|900.5||750|7.5|run");
+        assertThat(tried.notes())
                 .contains("Verdict: fail, 3 exceedances. heat: 95 is above 90; bar in the phase 'run': 7.5 is above 6");
         assertThat(table(run, ResultTable.VERDICT)).containsExactly("fail|3");
         assertThat(table(run, ResultTable.LIMITS))
@@ -60,9 +78,9 @@ class VerdictTest {
     }
 
     @Test
-    void doesNotJudgeALimitWhoseReadingsAreMissingOrWereRejected() throws IOException {
-        Reading run =
-                read("0,900,,300\n1,930,,300\n2,940,,300\n3,900,,300\n", LIMITS, "rules: [{formula: '[rpm] < 920'}]");
+    void doesNotJudgeALimitWhoseReadingsAreMissingOrWereRejected() throws Exception {
+        Run run =
+                evaluate("0,900,,300\n1,930,,300\n2,940,,300\n3,900,,300\n", LIMITS, "rules: [{formula: '[rpm] < 920'}]");
 
         assertThat(table(run, ResultTable.LIMITS)).hasSize(3).allMatch(row -> row.endsWith("not judged|0"));
         assertThat(verdict(run).reasons().english())
@@ -71,9 +89,9 @@ class VerdictTest {
     }
 
     @Test
-    void neverPassesARunWhoseRejectedRowExceedsALimit() throws IOException {
+    void neverPassesARunWhoseRejectedRowExceedsALimit() throws Exception {
         for (String row : List.of("1,900,99,2500", "1,900,99,300,7", "1,900,99,800")) {
-            Reading run = read(
+            Run run = evaluate(
                     "0,900,80,300\n" + row + "\n2,900,80,300\n",
                     "limits: [{column: heat, atMost: 90}]",
                     "rules: [{formula: '[kpa] < 700'}]");
@@ -83,61 +101,62 @@ class VerdictTest {
     }
 
     @Test
-    void doesNotPassALongStretchWhoseClockStartsAgain() throws IOException {
-        Reading run = read("1,900,99,300\n60,900,99,300\n0,900,99,300\n2,900,99,300\n", LIMITS);
+    void doesNotPassALongStretchWhoseClockStartsAgain() throws Exception {
+        Run run = evaluate("1,900,99,300\n60,900,99,300\n0,900,99,300\n2,900,99,300\n", LIMITS);
 
         assertThat(verdict(run).verdict()).isEqualTo(Verdict.NOT_JUDGED);
     }
 
     @Test
-    void doesNotPassBeforeTheFirstReadingThatDecidesThePhase() throws IOException {
+    void doesNotPassBeforeTheFirstReadingThatDecidesThePhase() throws Exception {
         DatasetContract contract = Reading.contract(
                 COLUMNS.replace(", {name: run}", ""),
                 REPORT,
                 "limits: [{column: heat, atMost: 90, phase: idle}, {column: kpa, atMost: 500, phase: idle}]");
 
-        assertThat(table(Reading.of(contract, HEADER + "0,,99,1\n1,0,80,1\n2,900,80,600\n"), ResultTable.LIMITS))
+        assertThat(table(runs.of(contract, HEADER + "0,,99,1\n1,0,80,1\n2,900,80,600\n"), ResultTable.LIMITS))
                 .containsExactly("1|heat||90.0|0.0|idle|not judged|0", "2|kpa||500.0|0.0|idle|pass|0");
     }
 
     @Test
-    void aDifferenceExactlyAtItsBoundKeepsLimitAndRule() throws IOException {
+    void aDifferenceExactlyAtItsBoundKeepsLimitAndRule() throws Exception {
         DatasetContract contract = Reading.contract(
                 COLUMNS.replace("[kpa] / 100", "[kpa] - [heat]"),
                 REPORT,
                 "limits: [{column: bar, atMost: 0.3}]",
                 "rules: [{formula: '[bar] <= 0.3'}]");
 
-        assertThat(Reading.of(contract, HEADER + "0,0,100.1,100.4\n").notes()).contains("Verdict: pass");
+        assertThat(runs.of(contract, HEADER + "0,0,100.1,100.4\n").notes()).map(Message::english).contains("Verdict: pass");
     }
 
     @Test
-    void warningsRoundComputedValuesUnlessThatHidesTheReason() throws IOException {
+    void warningsRoundComputedValuesUnlessThatHidesTheReason() throws Exception {
         DatasetContract contract = Reading.contract(
                 COLUMNS.replace("/ 100", "/ 3"),
                 REPORT,
                 "rules: [{formula: '[bar] <= 2.5', name: high, broken: warn}]");
 
-        assertThat(table(Reading.of(contract, HEADER + "0,0,0,10\n1,0,0,7.5000003\n"), ResultTable.WARNED_ROWS))
+        assertThat(table(runs.of(contract, HEADER + "0,0,0,10\n1,0,0,7.5000003\n"), ResultTable.WARNED_ROWS))
                 .containsExactly("1|high|bar = 3.33333", "2|high|bar = 2.5000001");
     }
 
     @Test
-    void passesWithARemarkIfARuleRejectedOtherValues() throws IOException {
-        Reading run = read(
+    void passesWithARemarkIfARuleRejectedOtherValues() throws Exception {
+        Run run = evaluate(
                 "0,900,80,300\n1,900,80,800\n2.9,900,80,300\n",
                 "limits: [{column: heat, atMost: 90, seconds: 3}]",
                 "rules: [{formula: '[kpa] < 700'}]");
 
-        assertThat(run.notes()).contains("Verdict: pass; 1 rejected row was not judged");
-        assertThat(run.trial().results()).containsEntry(ResultTable.EXCEEDANCES, List.of());
+        assertThat(run.notes()).map(Message::english).contains("Verdict: pass; 1 rejected row was not judged");
+        assertThat(run.results()).containsEntry(ResultTable.EXCEEDANCES, List.of());
     }
 
     @Test
     void doesNotPassWhereDurationOrPhaseIsNotKnown() throws IOException {
-        Reading run = read("7,,99,300\n8,0,99,300\n8.5,,99,300\n9,900,99,300\n0,,99,900\n", LIMITS);
+        Reading tried = read("7,,99,300\n8,0,99,300\n8.5,,99,300\n9,900,99,300\n0,,99,900\n", LIMITS);
+        Run run = runOf(tried);
 
-        assertThat(run.rows())
+        assertThat(tried.rows())
                 .map(row -> row.substring(row.lastIndexOf('|') + 1))
                 .containsExactly("", "idle", "idle", "run", "");
         assertThat(verdict(run).verdict()).isEqualTo(Verdict.NOT_JUDGED);
@@ -145,9 +164,9 @@ class VerdictTest {
     }
 
     @Test
-    void doesNotJudgeARunWithoutStoredRows() throws IOException {
+    void doesNotJudgeARunWithoutStoredRows() throws Exception {
         for (String rows : List.of("0,900,80,2500\n", "")) {
-            Reading run = read(rows, LIMITS);
+            Run run = evaluate(rows, LIMITS);
 
             assertThat(verdict(run).reasons().english()).contains("no row is stored");
             assertThat(table(run, ResultTable.VERDICT)).containsExactly("not judged|0");
@@ -155,12 +174,12 @@ class VerdictTest {
     }
 
     @Test
-    void countsAllExceedancesAndListsTheWorst() throws IOException {
+    void countsAllExceedancesAndListsTheWorst() throws Exception {
         StringBuilder rows = new StringBuilder();
         for (int row = 1; row <= 2 * ResultTable.MAX_ROWS + 4; row++) {
             rows.append(row + ",900," + (row % 2 == 0 ? 90 + row : 0) + ",300\n");
         }
-        Reading run = read(rows.toString(), "limits: [{column: heat, atMost: 90}]");
+        Run run = evaluate(rows.toString(), "limits: [{column: heat, atMost: 90}]");
 
         assertThat(verdict(run).exceedances()).isEqualTo(ResultTable.MAX_ROWS + 2);
         assertThat(table(run, ResultTable.EXCEEDANCES))
@@ -170,16 +189,17 @@ class VerdictTest {
 
     @Test
     void listsWhatDespikeChangedAndKeepsTheContractsOwnTables(@TempDir Path folder) throws IOException {
-        Reading run = Reading.of(withSql(folder, """
+        Reading tried = Reading.of(withSql(folder, """
                 CREATE VIEW result AS WITH doubled AS (SELECT * REPLACE (2 * heat AS heat) FROM input)
                   SELECT * FROM (SELECT * REPLACE (despike(heat, 50, 5, _row) / 2 AS heat) FROM doubled);
                 CREATE VIEW limits AS SELECT 'mine' AS whose;
                 CREATE VIEW rejected AS SELECT _row, 'hot' AS rule, '' AS message FROM result WHERE heat > 42;
                 """), "t,heat\n0,40\n1,40\n2,400\n3,41\n4,43\n");
+        Run run = runOf(tried);
 
         assertThat(table(run, ResultTable.CHANGED_VALUES)).containsExactly("heat|3|2.0|800.0|82.0");
         assertThat(table(run, ResultTable.VERDICT)).containsExactly("not judged|0");
-        assertThat(run.trial().results()).doesNotContainKey(ResultTable.LIMITS);
+        assertThat(run.results()).doesNotContainKey(ResultTable.LIMITS);
     }
 
     private static DatasetContract withSql(Path folder, String sql) throws IOException {
@@ -195,16 +215,28 @@ class VerdictTest {
     }
 
     private static Reading read(String rows, String... properties) throws IOException {
+        return Reading.of(pump(properties), HEADER + rows);
+    }
+
+    private static Run runOf(Reading tried) {
+        return new Run(tried.trial().notes(), tried.trial().results());
+    }
+
+    private static Run evaluate(String rows, String... properties) throws IOException, InterruptedException {
+        return runs.of(pump(properties), HEADER + rows);
+    }
+
+    private static DatasetContract pump(String... properties) {
         String[] all = Stream.concat(Stream.of(REPORT), Stream.of(properties)).toArray(String[]::new);
-        return Reading.of(Reading.contract(COLUMNS, all), HEADER + rows);
+        return Reading.contract(COLUMNS, all);
     }
 
-    private static RunVerdict verdict(Reading run) {
-        return RunVerdict.of(run.trial().notes()).orElseThrow();
+    private static RunVerdict verdict(Run run) {
+        return RunVerdict.of(run.notes()).orElseThrow();
     }
 
-    private static List<String> table(Reading run, ResultTable table) {
-        return run.trial().results().getOrDefault(table, List.of()).stream()
+    private static List<String> table(Run run, ResultTable table) {
+        return run.results().getOrDefault(table, List.of()).stream()
                 .map(row -> row.values().stream()
                         .map(value -> value.orElse("").toString())
                         .collect(Collectors.joining("|")))

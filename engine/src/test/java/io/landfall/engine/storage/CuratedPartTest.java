@@ -65,7 +65,15 @@ class CuratedPartTest {
 
     @Test
     void holdsWhatTheTextSaysWhateverTheNumberOfPages() throws Exception {
-        for (int rows : List.of(1, 7, BATCH_ROWS, 19_999, 20_000, 20_001, 70_000)) {
+        for (int rows : List.of(1, 7, BATCH_ROWS, 20_001)) {
+            writeAndCompare(rows, COLUMNS, TYPES);
+        }
+    }
+
+    @Test
+    @Tag("heavy")
+    void holdsFullPagesAndManyOfThem() throws Exception {
+        for (int rows : List.of(19_999, 20_000, 70_000)) {
             writeAndCompare(rows, COLUMNS, TYPES);
         }
     }

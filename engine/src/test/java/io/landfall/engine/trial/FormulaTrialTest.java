@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ class FormulaTrialTest {
     }
 
     @Test
+    @Tag("heavy")
     void endsASlowFormula() throws Exception {
         String slow = "levenshtein(repeat([state], 900000), repeat(\"x\", 900000))";
         try (FormulaTrial trial = new FormulaTrial(Hdfs.connect("file:" + folder), Duration.ofSeconds(3))) {

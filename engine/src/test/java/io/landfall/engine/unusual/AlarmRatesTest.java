@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,7 @@ class AlarmRatesTest {
         "summer, 0.5 0.55 0.75 1 1.3 1.5 1.5 1.4 1.1 0.85 0.65 0.55",
         "winter, 1.4 1.35 1.2 1 0.8 0.65 0.6 0.65 0.8 1 1.2 1.35"
     })
+    @Tag("heavy")
     void shops(String season, String shares) {
         for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
@@ -89,6 +91,7 @@ class AlarmRatesTest {
 
     /** Five senders of three months, whose numbers of rows differ by chance. */
     @Test
+    @Tag("heavy")
     void officesRarelyHaveAFalseAlarm() {
         Random random = new Random(1);
         for (int story = 0; story < 200; story++) {

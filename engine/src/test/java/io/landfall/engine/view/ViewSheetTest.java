@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -238,6 +239,7 @@ class ViewSheetTest {
 
     @ParameterizedTest
     @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16,true"})
+    @Tag("heavy")
     void theLastLinesOfALargeTextKeepTheirNumbers(String charset, boolean hasCr) throws IOException {
         byte[] large = ("item,n/" + ("čaj".repeat(300) + ",1/").repeat(6_000) + "sample,9/nut,2/")
                 .replace("/", hasCr ? "\r\n" : "\n")

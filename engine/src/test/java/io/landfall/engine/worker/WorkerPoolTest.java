@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class WorkerPoolTest {
     }
 
     @Test
+    @Tag("heavy")
     void namesEachLimitAndThenAnswersTheNextRequest() throws Exception {
         try (WorkerPool pool = pool(1, LONG)) {
             ProcessHandle first = process(pool);
@@ -108,6 +110,7 @@ class WorkerPoolTest {
     }
 
     @Test
+    @Tag("heavy")
     void answersBesideASlowRequestAndKillsOnlyItsProcess() throws Exception {
         ProcessHandle second;
         try (WorkerPool pool = pool(2, LONG)) {
@@ -142,6 +145,7 @@ class WorkerPoolTest {
     }
 
     @Test
+    @Tag("heavy")
     void leavesNothingBehindWhenItsParentIsKilled() throws Exception {
         try (ChildJvm parent = ChildJvm.start(
                 "test",
