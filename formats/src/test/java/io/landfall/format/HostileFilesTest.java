@@ -36,6 +36,7 @@ class HostileFilesTest {
     private Path folder;
 
     @Test
+    @Tag("heavy")
     void nothingHostileGetsThrough() throws IOException, SQLException, InterruptedException {
         readHostileFiles(7);
     }

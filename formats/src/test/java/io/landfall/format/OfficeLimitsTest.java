@@ -28,10 +28,12 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limits in docs/reference/files/formats.md hold in a JVM of 256 MB. {@code -Dlandfall.large=true} adds the files that take long. */
+@Tag("heavy")
 class OfficeLimitsTest {
     private static final int MB = 1 << 20;
     private static final boolean LARGE = Boolean.getBoolean("landfall.large");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,8 +35,12 @@ class EventSizeTest {
             .filter(type -> type != Command.class) // checked where it is read; shortened it would mean something else
             .toList();
 
-    /** The character that grows most in JSON. */
-    private static final String LONG = "\u0001".repeat(1_000_000);
+    /** The character that grows most in JSON. So many are too large for Kafka also if each is replaced by three bytes. */
+    private static final String LONG = "\u0001".repeat(350_000);
+
+    private static final Map<String, Long> MANY_RULES = IntStream.range(100_000, 240_000)
+            .boxed()
+            .collect(Collectors.toMap(i -> "0".repeat(58) + i + ":encoding", i -> Long.MAX_VALUE >> 20));
 
     /** Longer than any path that the kernel opens. */
     private static final FileRef FILE = new FileRef("d".repeat(64), "0123456789abcdef", 1, "\u0001".repeat(4_096));
@@ -117,10 +122,7 @@ class EventSizeTest {
                 return Map.of("", LONG, "en", LONG, "ru", LONG, LONG, LONG);
             }
             if (of.getRawType() == Map.class) {
-                Map<String, Long> rules = new HashMap<>();
-                IntStream.range(0, 140_000)
-                        .forEach(i -> rules.put("%064d:encoding".formatted(i), Long.MAX_VALUE >> 20));
-                return rules;
+                return MANY_RULES;
             }
             boolean documents = of.getActualTypeArguments()[0] == EventData.Document.class;
             return Collections.nCopies(documents ? 3 : 10_000, largest(of.getActualTypeArguments()[0], name));

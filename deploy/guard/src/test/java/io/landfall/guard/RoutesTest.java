@@ -24,6 +24,7 @@ import org.apache.hadoop.hdfs.web.resources.GetOpParam;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Who gets an answer from which route of Flink's and Hadoop's web interfaces: through the swarm's proxy a person with the
  * password, on this machine a page of another site in a browser.
  */
+@Tag("heavy")
 class RoutesTest {
     private static final int FLINK = 8081;
     private static final int HDFS = 9870;

@@ -47,6 +47,7 @@ import org.apache.spark.connect.proto.SQL;
 import org.apache.spark.connect.proto.SparkConnectServiceGrpc;
 import org.apache.spark.connect.proto.UserContext;
 import org.apache.spark.sql.SparkSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sparkproject.connect.grpc.ManagedChannel;
@@ -56,6 +57,7 @@ import org.sparkproject.connect.grpc.ManagedChannelBuilder;
  * PostgreSQL, monthly workbooks, reports and notebooks give the count and sum of a model, whatever happens to the files.
  * {@code -Dseed=7 -Drounds=20} tries another and longer history.
  */
+@Tag("heavy")
 class CurrentRowsTest {
     private static final int ROUNDS = Integer.getInteger("rounds", 2);
     private static final int STEPS = 4;

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JsonReadersTest {
@@ -93,6 +94,7 @@ class JsonReadersTest {
     }
 
     @Test
+    @Tag("heavy")
     void takesALineOfFiftyMegabytesAndRefusesLongerValues() throws IOException {
         String fifteen = "x".repeat(15 << 20);
         String text = "{\"a\":\"" + fifteen + "\",\"b\":\"" + fifteen + "\",\"c\":\"" + fifteen + "\"}\n{\"a\":\""

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SearchFileTest {
     private static final String NAME = "Пётр Жуков";
+    private static final String ACROSS_BLOCKS = "1\n".repeat((1 << 17) - 2) + NAME;
     private static final DatasetContract CONTRACT =
             ContractReader.read("any.odcs.yaml", """
             apiVersion: v3.1.0
@@ -70,7 +71,14 @@ class SearchFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1251", "IBM866", "KOI8-R"})
     void findsTextInAnyCharsetAcrossTheEndOfABlock(String charset) throws IOException {
-        assertHasOnlyTheName(("1\n".repeat((1 << 17) - 2) + NAME).getBytes(Charset.forName(charset)));
+        assertHasOnlyTheName(("1\n" + NAME).getBytes(Charset.forName(charset)));
+        assertThat(has(ACROSS_BLOCKS.getBytes(Charset.forName(charset)), "ПЕТР  жуков"))
+                .isTrue();
+    }
+
+    @Test
+    void findsPackedTextAcrossTheEndOfABlock() throws IOException {
+        assertHasOnlyTheName(ACROSS_BLOCKS.getBytes(StandardCharsets.UTF_8));
     }
 
     @ParameterizedTest

@@ -9,15 +9,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SystemdUnitTest {
-    @Test
-    void systemdAcceptsItWhateverTheFolderIsCalled(@TempDir Path folder) throws Exception {
-        String text = new SystemdUnit(Path.of("/home/a b/100% \"$x\""), "", "/usr/bin").text();
-        assertThat(text).contains(" \"/home/a b/100%% \\\"$$x\\\"/landfall\" serve\n");
+    private final String text = new SystemdUnit(Path.of("/home/a b/100% \"$x\""), "", "/usr/bin").text();
 
+    @Test
+    void escapesTheNameOfTheFolder() {
+        assertThat(text).contains(" \"/home/a b/100%% \\\"$$x\\\"/landfall\" serve\n");
+    }
+
+    @Test
+    @Tag("heavy")
+    void systemdAcceptsItWhateverTheFolderIsCalled(@TempDir Path folder) throws Exception {
         if (Program.find("systemd-analyze").isEmpty() && !"true".equals(System.getenv("CI"))) {
             System.out.println("SKIPPED: the unit is verified with the package systemd");
             Assumptions.abort();
