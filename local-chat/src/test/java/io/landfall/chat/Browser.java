@@ -1,8 +1,5 @@
 package io.landfall.chat;
 
-import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -11,10 +8,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
@@ -22,80 +16,50 @@ import org.openqa.selenium.WebDriver;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.support.ui.FluentWait;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** A headless Chromium of this machine with an empty profile. */
+/** A new tab of a headless Chromium of this machine, without cookies or stored data. No one else uses that Chromium meanwhile. */
 public final class Browser implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** Short, as some of what the page shows is gone after a few seconds. */
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
 
-    /** Held, so that its level stays: Selenium warns of a protocol version that is not used here. */
-    private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
+    /**
+     * The elements that may show a text. WebDriver needs a request for each element to decide that, so it is asked only about
+     * these. Blanks and case are ignored, because styles change them.
+     */
+    private static final String CANDIDATES = """
+            const [css, text] = arguments;
+            const plain = (any) => (any ?? '').replace(/[\\s\\p{Cf}]/gu, '').toUpperCase();
+            return [...document.querySelectorAll(css)].filter((found) =>
+              plain(found.textContent).includes(plain(text)) || plain(found.innerText).includes(plain(text)));""";
 
+    private final BrowserProcess process;
     private final ChromeDriver driver;
-    private final Path profile;
+    private boolean isClosed;
 
-    private Browser(ChromeDriver driver, Path profile) {
-        this.driver = driver;
-        this.profile = profile;
+    private Browser(BrowserProcess process) {
+        this.process = process;
+        this.driver = process.driver();
     }
 
-    /** The browser and its driver, if this machine has both. */
-    private record Programs(Path chromium, Path driver) {
-        private static Optional<Programs> find() {
-            Optional<Path> chromium = first("/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome");
-            Optional<Path> driver = first("/usr/bin/chromedriver", "/usr/lib/chromium-browser/chromedriver");
-            return chromium.isPresent() && driver.isPresent()
-                    ? Optional.of(new Programs(chromium.get(), driver.get()))
-                    : Optional.empty();
-        }
-
-        private static Optional<Path> first(String... paths) {
-            return Stream.of(paths).map(Path::of).filter(Files::isExecutable).findFirst();
-        }
+    /** Opens a tab that saves its downloads in a folder. Where there is no Chromium, the test is skipped, or fails if this is CI. */
+    public static Browser start(Path downloads, boolean dark) {
+        return in(BrowserProcess.take(false), downloads, dark);
     }
 
-    /** Starts the browser; where there is none, the test is skipped, or fails if this is CI. */
-    @SuppressWarnings("SystemOut") // A skipped browser test has to be visible in the output.
-    public static Browser start(Path profile, boolean dark) {
-        Optional<Programs> found = Programs.find();
-        if (found.isEmpty() && "true".equals(System.getenv("CI"))) {
-            fail("pages must be tested here: install the packages chromium and chromium-driver");
-        } else if (found.isEmpty()) {
-            System.out.println("SKIPPED: no page was tested, for want of the packages chromium and chromium-driver");
-            abort("no Chromium");
-        }
-        return start(found.orElseThrow(), profile, dark);
+    /** Like {@link #start}, but never in the headless shell. For tests of PDFs and of the clipboard. */
+    public static Browser startFull(Path downloads, boolean dark) {
+        return in(BrowserProcess.take(true), downloads, dark);
     }
 
-    private static Browser start(Programs programs, Path profile, boolean dark) {
-        SELENIUM.setLevel(Level.SEVERE);
-        ChromeOptions options = new ChromeOptions();
-        options.setBinary(programs.chromium().toFile());
-        options.addArguments(
-                "--headless=new",
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-quic",
-                "--disable-dev-shm-usage",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--user-data-dir=" + profile,
-                "--lang=en-GB");
-        options.setCapability("goog:loggingPrefs", Map.of("browser", "ALL"));
-        ChromeDriverService service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(programs.driver().toFile())
-                .usingAnyFreePort()
-                .build();
-        Browser browser = new Browser(new ChromeDriver(service, options), profile);
+    private static Browser in(BrowserProcess process, Path downloads, boolean dark) {
+        Browser browser = new Browser(process);
         browser.driver.manage().timeouts().scriptTimeout(PATIENCE);
+        browser.driver.executeCdpCommand(
+                "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
         browser.theme(dark ? "dark" : "light");
         return browser;
     }
@@ -126,9 +90,10 @@ public final class Browser implements AutoCloseable {
 
     /** An exact page size, also narrower than a window can be. */
     public void phone(int width, int height) {
+        int scale = Boolean.getBoolean("screenshots") ? 2 : 1; // only pictures need four times the pixels
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
-                Map.of("width", width, "height", height, "deviceScaleFactor", 2, "mobile", true));
+                Map.of("width", width, "height", height, "deviceScaleFactor", scale, "mobile", true));
     }
 
     /** Waits for an element that is visible. */
@@ -145,10 +110,16 @@ public final class Browser implements AutoCloseable {
     public WebElement await(String css, String text) {
         return patiently()
                 .withMessage(() -> css + " does not show: " + text + shown())
-                .until(page -> page.findElements(By.cssSelector(css)).stream()
+                .until(page -> candidates(css, text)
                         .filter(found -> found.getText().contains(text))
                         .findFirst()
                         .orElse(null));
+    }
+
+    private Stream<WebElement> candidates(String css, String text) {
+        return driver.executeScript(CANDIDATES, css, text) instanceof List<?> found
+                ? found.stream().map(WebElement.class::cast)
+                : Stream.empty();
     }
 
     /** Waits for a link within an element that shows a text, and returns its address. It reads both at once, between two updates of the page. */
@@ -235,16 +206,13 @@ public final class Browser implements AutoCloseable {
         Files.write(folder.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
     }
 
-    /** Also ends Chromium's helper processes, which could otherwise write into the profile while it is removed. */
+    /** Closes its tabs, and leaves Chromium to the next test. */
     @Override
     public void close() {
-        List<ProcessHandle> helpers = ProcessHandle.current()
-                .descendants()
-                .filter(process -> process.info().commandLine().orElse("").contains("--user-data-dir=" + profile + " "))
-                .flatMap(ProcessHandle::descendants)
-                .toList();
-        driver.quit();
-        helpers.forEach(ProcessHandle::destroyForcibly);
+        if (!isClosed) {
+            isClosed = true;
+            process.release();
+        }
     }
 
     /** Clicks an element in the middle of the window, where no bar or notice covers it. An empty text matches any. */

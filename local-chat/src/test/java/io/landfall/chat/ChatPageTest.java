@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -20,6 +21,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The page in a real browser. {@code -Dscreenshots} leaves pictures of it in {@code target/screenshots}. */
+@Tag("heavy")
 final class ChatPageTest {
     private static final String BUTTONS = "[[{\"text\":\"Show rejects\",\"callback_data\":\"rejects\"}]]";
 
@@ -35,7 +37,7 @@ final class ChatPageTest {
 
     @BeforeAll
     static void startBrowser() {
-        running = Browser.start(folder.resolve("profile"), false);
+        running = Browser.startFull(folder.resolve("profile"), false);
     }
 
     @AfterAll
@@ -170,9 +172,10 @@ final class ChatPageTest {
         assertThat(browser.await(".file-name").getText()).isEqualTo("Climate summary.pdf");
         assertThat(browser.await(".file-icon").getText()).isEqualToIgnoringCase("pdf");
         String page = browser.driver().getWindowHandle();
+        Set<String> before = browser.driver().getWindowHandles();
         browser.await(".file-open").click();
-        Set<String> windows = browser.windows(2);
-        windows.remove(page);
+        Set<String> windows = browser.windows(before.size() + 1);
+        windows.removeAll(before);
         browser.driver().switchTo().window(windows.iterator().next());
         assertThat(browser.driver().getCurrentUrl()).endsWith("Climate%20summary.pdf");
         browser.driver().close();
