@@ -150,13 +150,7 @@ class BotMainTest {
         environment.put("LANDFALL_WEBHDFS", "http://127.0.0.1:" + closed.getLocalPort());
         environment.put("LANDFALL_HDFS", "hdfs://127.0.0.1:" + closed.getLocalPort() + "/landfall");
         environment.putAll(settings);
-        ProcessBuilder builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        BotMain.class.getName())
+        ProcessBuilder builder = TestJvm.of(BotMain.class)
                 .redirectOutput(folder.resolve("output").toFile())
                 .redirectError(folder.resolve("errors").toFile());
         builder.environment().putAll(environment);

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.outgoing.FakeMessenger;
-import io.landfall.bot.outgoing.PublishEvents;
 import io.landfall.bot.outgoing.SendMessages;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.telegram.TelegramServer;
+import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.settings.WebAccess;
@@ -37,6 +37,7 @@ final class LoneBot implements AutoCloseable {
     final TestJob job;
     private final Optional<NameNodeStub> ownHdfs;
     private final SendMessages send;
+    private Optional<BackgroundWorker> publisher = Optional.empty();
 
     private static final ObjectMapper UPDATES = new ObjectMapper();
     static final MailAccount MAIL =
@@ -91,7 +92,7 @@ final class LoneBot implements AutoCloseable {
                 web,
                 rows,
                 Map.of("Flink", URI.create("http://127.0.0.1:2/")));
-        database = TestDatabase.open(folder);
+        database = TestDatabase.connect(folder);
         TestEvents.keepDatasets(database);
         bot = new Bot(database, settings, worker, clock);
         worker.answerFrom(bot.parts.hdfs);
@@ -119,11 +120,13 @@ final class LoneBot implements AutoCloseable {
 
     /** Stands for the job: answers commands in this way from now on. */
     void answerCommands(UnaryOperator<String> messageOfReason, EventData.Outcome outcome) {
-        PublishEvents publish = bot.publishEvents(event -> answer(event, messageOfReason, outcome));
-        bot.work("job", () -> {
-            publish.publishWaiting();
-            return Duration.ofMillis(10);
-        });
+        publishWith(bot.publishEvents(event -> answer(event, messageOfReason, outcome))::publishWaiting);
+    }
+
+    /** Takes a step whenever the bot has something to publish. It replaces an earlier step, since the signal wakes only one. */
+    void publishWith(BackgroundWorker.Step step) {
+        publisher.ifPresent(BackgroundWorker::close);
+        publisher = Optional.of(BackgroundWorker.start("publish", bot.parts.toPublish, step));
     }
 
     /** Waits for the next command, which gets no answer by itself. */
@@ -162,6 +165,7 @@ final class LoneBot implements AutoCloseable {
 
     @Override
     public void close() {
+        publisher.ifPresent(BackgroundWorker::close);
         bot.close();
         database.close();
         ownHdfs.ifPresent(NameNodeStub::close);

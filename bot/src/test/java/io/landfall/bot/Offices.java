@@ -101,16 +101,13 @@ final class Offices implements AutoCloseable {
                 Layout.contractSet(1),
                 new ContractSet(1, Instant.EPOCH, "admin", List.of(), Map.of(DATASET, sha256), Optional.empty()));
         server = lone.bot.pages(address.map(URI::getPort).orElse(0));
-        lone.bot.work("kafka", () -> {
-            pass();
-            return Duration.ofMillis(20);
-        });
+        lone.publishWith(this::pass);
     }
 
     /** What the bot publishes comes back to it; the job's commands are answered with "done". */
-    private synchronized void pass() throws InterruptedException {
+    private synchronized Duration pass() throws InterruptedException {
         List<StageEvent> events = new ArrayList<>();
-        lone.bot.publishEvents(events::add).publishWaiting();
+        Duration rest = lone.bot.publishEvents(events::add).publishWaiting();
         for (StageEvent event : events) {
             published.add(event);
             lone.bot.takeEvents().take(event);
@@ -119,6 +116,7 @@ final class Offices implements AutoCloseable {
                 lone.answer(event, any -> command.verb() + " done", EventData.Outcome.DONE);
             }
         }
+        return rest;
     }
 
     /** Does the bot's background work once. */

@@ -66,7 +66,7 @@ final class RunningBot implements AutoCloseable {
                 WebAccess.of(Settings.of(Map.of())),
                 new RowsDatabase("", ""),
                 Map.of());
-        database = TestDatabase.open(folder);
+        database = TestDatabase.connect(folder);
         TestEvents.keepDatasets(database);
         bot = new Bot(database, settings, worker, clock);
         job = new TestJob(hdfs, bot);

@@ -28,15 +28,16 @@ public final class TestEvents {
     public static final Instant BEGIN = Instant.parse("2026-03-01T11:59:00Z");
     public static final RowCounts ROWS = new RowCounts(2922, 2918, 4, 0);
 
+    private static final List<EventData.Dataset> DATASETS = ContractReader.readFolder(Path.of("../datasets")).stream()
+            .map(contract -> new EventData.Dataset(contract.dataset(), contract.title()))
+            .toList();
+
     private TestEvents() {}
 
     /** Lets a bot that starts on this database know the datasets of the project. */
     static void keepDatasets(Database database) {
-        List<EventData.Dataset> datasets = ContractReader.readFolder(Path.of("../datasets")).stream()
-                .map(contract -> new EventData.Dataset(contract.dataset(), contract.title()))
-                .toList();
         StageEvent event = new StageEvent(
-                "datasets-1", "datasets", StageEvent.FLINK_JOB, BEGIN, 0, new EventData.DatasetsChanged(1, datasets));
+                "datasets-1", "datasets", StageEvent.FLINK_JOB, BEGIN, 0, new EventData.DatasetsChanged(1, DATASETS));
         Datasets known = new Datasets(database);
         database.inTransaction(transaction -> {
             known.react(transaction, event);

@@ -44,7 +44,7 @@ public final class Database implements AutoCloseable {
     private final ReentrantLock queue = new ReentrantLock(true);
     private @Nullable Connection connection;
 
-    private Database(String url, String password) {
+    Database(String url, String password) {
         this.url = url;
         properties.setProperty("password", password);
         // Otherwise it is the schema that has the user's name, if there is one: that of the published rows, for

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.bot.TestDatabase;
 import io.landfall.bot.TestEvents;
+import io.landfall.bot.TestJvm;
 import io.landfall.bot.person.Logins;
 import io.landfall.bot.person.Persons;
 import io.landfall.contract.json.Json;
@@ -144,13 +145,7 @@ class DatabaseTest {
     }
 
     private static int exitCode(Class<?> main, String url, String password) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        main.getName(),
-                        url,
-                        password)
+        Process process = TestJvm.of(main, url, password)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();

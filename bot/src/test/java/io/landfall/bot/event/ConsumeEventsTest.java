@@ -35,7 +35,7 @@ class ConsumeEventsTest {
 
     @Test
     void confirmsABatchAfterAllOfItWasTaken() {
-        try (Database database = TestDatabase.open(folder);
+        try (Database database = TestDatabase.connect(folder);
                 MockConsumer<byte[], byte[]> broker = broker()) {
             ConsumeEvents consume = consuming(broker, database, 0);
             broker.addRecord(record(0, FIRST));
@@ -50,7 +50,7 @@ class ConsumeEventsTest {
 
     @Test
     void readsABatchAgainThatTheDatabaseDidNotTake() {
-        try (Database database = TestDatabase.open(folder);
+        try (Database database = TestDatabase.connect(folder);
                 MockConsumer<byte[], byte[]> broker = broker()) {
             ConsumeEvents consume = consuming(broker, database, 1);
             broker.addRecord(record(0, FIRST));
@@ -71,7 +71,7 @@ class ConsumeEventsTest {
 
     @Test
     void passesOverWhatIsNoEventOfOurs() {
-        try (Database database = TestDatabase.open(folder);
+        try (Database database = TestDatabase.connect(folder);
                 MockConsumer<byte[], byte[]> broker = broker()) {
             ConsumeEvents consume = consuming(broker, database, 0);
             broker.addRecord(new ConsumerRecord<>(

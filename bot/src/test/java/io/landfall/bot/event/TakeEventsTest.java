@@ -33,7 +33,7 @@ class TakeEventsTest {
 
     @BeforeEach
     void open() {
-        database = TestDatabase.open(folder);
+        database = TestDatabase.connect(folder);
     }
 
     @AfterEach

@@ -18,7 +18,7 @@ class MountsTest {
     void knowsOnlyTheInboxThatWasReportedLast(@TempDir Path folder) {
         Mounts mounts = new Mounts();
         Instant time = Instant.EPOCH;
-        try (Database database = TestDatabase.open(folder)) {
+        try (Database database = TestDatabase.connect(folder)) {
             for (String path : List.of("/mnt/a", "/mnt/b", "/mnt/a")) {
                 time = time.plusSeconds(1);
                 Mount reported = new Mount(path, MountState.LIVE, Message.text(""), time);

@@ -28,7 +28,7 @@ class BotMetricsTest {
         FakeMessenger messenger = new FakeMessenger();
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
         ObjectName name = new ObjectName(BotMetrics.NAME);
-        try (Database database = TestDatabase.open(folder);
+        try (Database database = TestDatabase.connect(folder);
                 BotMetrics metrics = new BotMetrics(database, messages, clock).register()) {
             SendMessages send = new SendMessages(
                     database, messages, new Chats(List.of(1L), clock), metrics.counting(messenger), List.of(), clock);

@@ -36,7 +36,7 @@ class SendMessagesTest {
 
     @BeforeEach
     void start() {
-        database = TestDatabase.open(folder);
+        database = TestDatabase.connect(folder);
         DeliveryReaction reaction = new DeliveryReaction() {
             @Override
             public void sent(Transaction transaction, OutgoingMessage message) {

@@ -32,7 +32,7 @@ class InheritedAlarmsTest {
         kafka.schedulePollTask(() -> kafka.addRecord(
                 new ConsumerRecord<>(topic, 0, 0, "disk".getBytes(StandardCharsets.UTF_8), new byte[0])));
         Services services = new Services();
-        try (Database database = TestDatabase.open(folder)) {
+        try (Database database = TestDatabase.connect(folder)) {
             for (String name : List.of("job", "disk", "files:sales:2026-02-01")) {
                 database.change(transaction -> services.keep(
                         transaction,
