@@ -224,10 +224,11 @@ class AccountsTest {
     }
 
     @Test
+    @Tag("heavy")
     @Tag("long")
     void worksInABrowserInBothLanguages() throws Exception {
         pages.lone.take(TestEvents.wholeWay(TestEvents.file("weather.csv")));
-        try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
+        try (Browser browser = Browser.startFull(folder.resolve("browser"), false)) {
             List<String> problems = new ArrayList<>();
             for (String language : Texts.LANGUAGES) {
                 browser.driver().get(pages.link(Map.of()));

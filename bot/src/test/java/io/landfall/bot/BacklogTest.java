@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -107,6 +108,7 @@ class BacklogTest {
     }
 
     @Test
+    @Tag("heavy")
     void hasOneProgressBarOnThePageWhileItLasts() throws Exception {
         try (Browser browser = Browser.start(folder.resolve("profile"), false);
                 LoneBot bot = new LoneBot(folder);

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -162,6 +163,7 @@ class CampaignTest {
     }
 
     @Test
+    @Tag("heavy")
     void leadsFromTheListToAnOverlayARunASummaryAndANewEvaluation() throws Exception {
         rig.add(ODD_NAME, 7);
         try (Browser browser = Browser.start(folder.resolve("profile"), false)) {

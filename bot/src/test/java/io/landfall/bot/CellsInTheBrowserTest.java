@@ -24,6 +24,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,6 +34,7 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** The pages of a row and of spellings, a sender's corrected rows, and the commands that they send. */
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("heavy")
 final class CellsInTheBrowserTest {
     private static final String MARKUP = "<b>Омск</b> & \"Ко\"";
     private static final FileRef FILE = TestEvents.file("North/март.csv");
@@ -100,7 +102,7 @@ final class CellsInTheBrowserTest {
     private static Map<String, String> sentBy(String button) {
         int before = offices.commands().size();
         browser.await(button).click();
-        new WebDriverWait(browser.driver(), Duration.ofMinutes(1))
+        new WebDriverWait(browser.driver(), Duration.ofMinutes(1), Duration.ofMillis(10))
                 .until(any -> offices.commands().size() > before);
         EventData.Command command = offices.commands().get(before);
         assertThat(new Request(Verb.of(command.verb()).orElseThrow(), command.arguments()).problem())

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class DeletionTest {
     }
 
     @Test
+    @Tag("heavy")
     void saysWhatGoesAndOffersToUndoIt() throws Exception {
         try (Browser browser = Browser.start(folder.resolve("profile"), false)) {
             browser.driver().get(offices.address(Offices.PAGE + "/settings"));

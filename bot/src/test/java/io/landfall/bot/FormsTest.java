@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Cookie;
@@ -216,6 +217,7 @@ class FormsTest {
     }
 
     @Test
+    @Tag("heavy")
     void itsPagesFitEveryScreen() throws Exception {
         save(2, FormVersion.Step.SCHEDULED);
         try (Browser browser = Browser.start(folder.resolve("profile"), false)) {

@@ -2,7 +2,6 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.outgoing.PublishEvents;
 import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.edit.ContractEditor;
@@ -17,13 +16,13 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -31,6 +30,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.Select;
 
 /** Fills in the page of formulas. The test stands in for the job: it saves edits, and has one preview and one mistake. */
+@Tag("heavy")
 final class FormulasInTheBrowserTest {
     private static final String RIG = """
             apiVersion: v3.1.0
@@ -62,11 +62,7 @@ final class FormulasInTheBrowserTest {
         hdfs = new NameNodeStub();
         bot = new LoneBot(folder, hdfs.address());
         server = bot.bot.pages(0);
-        PublishEvents job = bot.bot.publishEvents(FormulasInTheBrowserTest::carryOut);
-        bot.bot.work("job", () -> {
-            job.publishWaiting();
-            return Duration.ofMillis(10);
-        });
+        bot.publishWith(bot.bot.publishEvents(FormulasInTheBrowserTest::carryOut)::publishWaiting);
     }
 
     @BeforeEach

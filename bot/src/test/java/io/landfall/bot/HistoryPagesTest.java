@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Cookie;
@@ -66,6 +67,7 @@ class HistoryPagesTest {
     }
 
     @Test
+    @Tag("heavy")
     void listsChangesInBothLanguagesAndSendsUndoAndReinstate(@TempDir Path profile) throws Exception {
         try (Offices offices = new Offices(folder, Offices.CONTRACT);
                 Browser browser = Browser.start(profile, false)) {

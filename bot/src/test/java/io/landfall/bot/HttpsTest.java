@@ -34,10 +34,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** HTTPS with certificates that OpenSSL made: served by the bot, and by Caddy or nginx in front of it. */
+@Tag("heavy")
 class HttpsTest {
     private static final String EC_KEY = "ecparam -name prime256v1 -genkey -out key.pem";
 

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class ManualPagesTest {
     }
 
     @Test
+    @Tag("heavy")
     void theEmptyHomePageLeadsToAGuideInTheReadersLanguage(@TempDir Path folder) throws Exception {
         try (Browser browser = Browser.start(folder.resolve("profile"), false);
                 Offices offices = new Offices(folder, Offices.CONTRACT)) {

@@ -210,6 +210,7 @@ class OneStateTest {
     }
 
     @Test
+    @Tag("heavy")
     @Tag("long")
     void fitsPhoneAndDesktopInBothLanguages() throws Exception {
         Version amber = inEveryState();

@@ -193,6 +193,7 @@ class OneTotalTest {
     }
 
     @Test
+    @Tag("heavy")
     @Tag("long")
     void fitsEveryScreen() throws Exception {
         snapshots("per: {amount: [item]}");
@@ -235,6 +236,7 @@ class OneTotalTest {
     }
 
     @Test
+    @Tag("heavy")
     @Tag("long")
     void aFormFitsEveryScreen() throws Exception {
         forms();

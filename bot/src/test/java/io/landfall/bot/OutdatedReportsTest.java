@@ -217,6 +217,7 @@ class OutdatedReportsTest {
     }
 
     @Test
+    @Tag("heavy")
     @Tag("long")
     void fitsEveryScreen() throws Exception {
         report("r1", JANUARY, List.of(north, south), true, "Казань 1234100.10", "Total 2234100.10");

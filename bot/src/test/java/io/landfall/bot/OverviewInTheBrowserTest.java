@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
 /** The overview and the list of what needs attention, in a real browser. */
+@Tag("heavy")
 class OverviewInTheBrowserTest {
 
     private static final FileRef ASKING = TestEvents.file("may.csv");

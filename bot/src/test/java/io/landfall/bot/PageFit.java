@@ -16,10 +16,17 @@ import java.util.stream.Stream;
 
 /** Checks that everyone can use the open page: axe-core finds nothing serious, and nothing is cut off. */
 public final class PageFit {
-    /** Describing each element that passes would take longer than the rules do. */
+    /**
+     * Rules that can only report a lesser impact do not run. Describing each element that passes would take longer than the rules
+     * do.
+     */
     private static final String RUN_AXE = """
-            return axe.run({resultTypes: ['violations']}).then(({violations}) => violations
-                .filter((rule) => ['serious', 'critical'].includes(rule.impact))
+            const isSerious = (rule) => ['serious', 'critical'].includes(rule.impact);
+            const rules = Object.fromEntries(axe._audit.rules
+                .filter((rule) => rule.impact && !isSerious(rule))
+                .map((rule) => [rule.id, {enabled: false}]));
+            return axe.run({rules, resultTypes: ['violations']}).then(({violations}) => violations
+                .filter(isSerious)
                 .map((rule) => `${rule.id} ${rule.nodes.slice(0, 3).map((node) => node.html)}`));""";
 
     private PageFit() {}

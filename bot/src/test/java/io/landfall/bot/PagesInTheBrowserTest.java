@@ -51,6 +51,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 
 /** The pages in a real browser. {@code -Dscreenshots} leaves pictures of them in {@code target/screenshots}. */
+@Tag("heavy")
 final class PagesInTheBrowserTest {
     private static final String LONG = "recording of the long flight ".repeat(6) + "number 4711 & <b>more</b>.csv";
     private static final String HEBREW = "מדידות 2026.csv";

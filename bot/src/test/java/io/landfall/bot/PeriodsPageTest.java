@@ -202,6 +202,7 @@ class PeriodsPageTest {
     }
 
     @Test
+    @Tag("heavy")
     @Tag("long")
     void aHeldChangeAndAReturnedFileFitEveryScreen() throws Exception {
         String link = new LinkedOffices(offices).link("North");

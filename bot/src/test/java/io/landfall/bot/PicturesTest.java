@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,14 +37,12 @@ class PicturesTest {
     @TempDir
     private static Path folder;
 
-    private static Browser browser;
     private static NameNodeStub hdfs;
     private static LoneBot bot;
     private static WebServer server;
 
     @BeforeAll
     static void starts() throws Exception {
-        browser = Browser.start(folder.resolve("profile"), false);
         hdfs = new NameNodeStub();
         PictureRows.writeContracts(hdfs);
         bot = new LoneBot(
@@ -60,10 +60,6 @@ class PicturesTest {
 
     @AfterAll
     static void closes() {
-        if (browser == null) {
-            return; // skipped without Chromium
-        }
-        browser.close();
         server.close();
         bot.close();
         hdfs.close();
@@ -73,59 +69,9 @@ class PicturesTest {
         return URI.create("http://127.0.0.1:" + server.port() + path);
     }
 
-    private static void open(String language, String path) {
-        browser.size(1366, 1000);
-        browser.driver().get(address("/changes").toString());
-        browser.driver()
-                .executeScript("sessionStorage.clear(); document.cookie = 'language=' + arguments[0]", language);
-        browser.driver().get(address(path).toString());
-    }
-
     private static HttpResponse<String> get(String path) throws Exception {
         return HttpClient.newHttpClient()
                 .send(HttpRequest.newBuilder(address(path)).build(), HttpResponse.BodyHandlers.ofString());
-    }
-
-    private static List<String> texts(String css) {
-        return browser.all(css).stream()
-                .map(element -> element.getText().replaceAll("\\s+", " "))
-                .toList();
-    }
-
-    @Test
-    void keepsAPeakOfOneRowAndZoomsToIt() {
-        open("en", "/files/" + PictureRows.RECORDING.key());
-        browser.await(READY + "figcaption", "-10 … 99");
-        browser.await(".marks", "Rejected rows: 3");
-
-        WebElement plot = browser.await(".u-over");
-        new Actions(browser.driver())
-                .moveToElement(plot, -plot.getSize().width / 4, 0)
-                .perform();
-        browser.await(".marks", "2, from line 6004");
-        new Actions(browser.driver())
-                .moveToElement(plot)
-                .clickAndHold()
-                .moveByOffset(20, 0)
-                .moveByOffset(20, 0)
-                .release()
-                .moveToElement(browser.await(".zoom"))
-                .perform();
-        browser.await(READY + ".span", "– Apr 17, 2026, 09:21");
-        assertThat(texts("figcaption").get(0)).endsWith("… 99");
-        assertThat(texts(".marks")).containsExactly("");
-
-        browser.await("[data-zoom=later]").click();
-        browser.await(READY + ".span", "– Apr 17, 2026, 09:22");
-        assertThat(texts("figcaption").get(0)).containsPattern("… 9\\.\\d$");
-        browser.await("[data-zoom=whole]").click();
-        browser.await(READY + ".span", "09:40:00");
-
-        browser.await(".picker summary").click();
-        browser.await(".find").sendKeys("канал 177");
-        browser.await(".boxes input").click();
-        browser.await("figcaption", "Канал 177");
-        assertThat(browser.complaints(address("/assets"))).isEmpty();
     }
 
     @Test
@@ -138,64 +84,6 @@ class PicturesTest {
                         mark.get("rows").asLong(),
                         mark.get("line").asLong()))
                 .containsExactly(List.of(2L, 1L, 4L), List.of(6_000L, 2L, 6_004L));
-    }
-
-    /** The numbers 1 to 20 add up to 210. */
-    @Test
-    void addsUpByMonthAndCategoryAcrossAChangeOfType() {
-        open("en", "/datasets/sales");
-        browser.await(READY + ".months");
-        assertThat(texts("#picture .months :is(tbody, tfoot) tr"))
-                .containsExactly(
-                        "January 2026 20 2,100,002.10",
-                        "February 2026 20 4,200,004.20",
-                        "March 2026 20 -210,000.00",
-                        "Total 60 6,090,006.30");
-
-        new Select(browser.await("#picture-month")).selectByValue("2026-01");
-        browser.await(".categories tfoot", "2,100,002.10");
-        assertThat(texts(".categories tbody tr"))
-                .startsWith("<b>Клей 20 кг 1 200,000.20")
-                .endsWith("All others 5 150,000.15");
-        new Select(browser.await("#picture-sum")).selectByIndex(0);
-        browser.await(".categories th:last-child", "Rows");
-
-        open("en", "/files/" + PictureRows.SALES.key());
-        browser.await(".months tfoot", "2,100,002.10");
-        browser.await("#picture-chart").click();
-        browser.await("figcaption", "10,000.01 … 200,000.2");
-    }
-
-    @Test
-    void drawsALineForEachSensorWhenTheRowsArePublished() throws Exception {
-        open("en", "/files/" + PictureRows.SENSORS.key());
-        browser.await("#picture", "when the rows are in PostgreSQL");
-
-        PictureRows.list(bot.database, 3, PictureRows.SENSORS, 300);
-
-        browser.await(READY + ".span", "Time, s: 0.5 – 100");
-        assertThat(texts("figcaption bdi")).containsExactlyInAnyOrder("<i>north: 8 … 9.5", "o'hare: 6 … 7.5");
-        assertThat(PageFit.problems(browser, "picture-sensors")).isEmpty();
-    }
-
-    @Test
-    void readsManyRowsOnlyOnRequestAndSaysWhatIsMissing() {
-        for (String name : List.of("large", "old")) {
-            PictureRows.list(
-                    bot.database,
-                    10 + name.length(),
-                    new FileRef("drive", FileRef.idOf("drive", name), 1, name),
-                    2_000_000);
-        }
-        bot.database.change(
-                transaction -> transaction.update("UPDATE landfall.files SET status = 'expired' WHERE name = 'old'"));
-        open("en", "/datasets/drive");
-
-        browser.await(READY + ".hint", "4,024,000 rows");
-        browser.await(READY + "button").click();
-
-        browser.await(READY + ".message", "1 file is not shown");
-        browser.await("figcaption", "-10 … 99");
     }
 
     @ParameterizedTest
@@ -214,32 +102,151 @@ class PicturesTest {
         assertThat(get("/pictures/" + path).statusCode()).isEqualTo(status);
     }
 
-    @Test
-    @Tag("long")
-    void fitsEveryScreenInBothLanguages() throws Exception {
-        for (String language : List.of("en", "ru")) {
-            for (String dataset : List.of("drive", "sales")) {
-                open(language, dataset.equals("drive") ? "/files/" + PictureRows.RECORDING.key() : "/datasets/sales");
-                browser.await(READY + ".controls");
-                assertThat(PageFit.problems(browser, "picture-" + dataset + "-" + language))
-                        .isEmpty();
+    @Nested
+    @Tag("heavy")
+    class InTheBrowser {
+        private final Browser browser = Browser.start(folder.resolve("downloads"), false);
+
+        @AfterEach
+        void closesTheBrowser() {
+            browser.close();
+        }
+
+        private void open(String language, String path) {
+            browser.size(1366, 1000);
+            browser.driver().get(address("/changes").toString());
+            browser.driver()
+                    .executeScript("sessionStorage.clear(); document.cookie = 'language=' + arguments[0]", language);
+            browser.driver().get(address(path).toString());
+        }
+
+        private List<String> texts(String css) {
+            return browser.all(css).stream()
+                    .map(element -> element.getText().replaceAll("\\s+", " "))
+                    .toList();
+        }
+
+        @Test
+        void keepsAPeakOfOneRowAndZoomsToIt() {
+            open("en", "/files/" + PictureRows.RECORDING.key());
+            browser.await(READY + "figcaption", "-10 … 99");
+            browser.await(".marks", "Rejected rows: 3");
+
+            WebElement plot = browser.await(".u-over");
+            new Actions(browser.driver())
+                    .moveToElement(plot, -plot.getSize().width / 4, 0)
+                    .perform();
+            browser.await(".marks", "2, from line 6004");
+            new Actions(browser.driver())
+                    .moveToElement(plot)
+                    .clickAndHold()
+                    .moveByOffset(20, 0)
+                    .moveByOffset(20, 0)
+                    .release()
+                    .moveToElement(browser.await(".zoom"))
+                    .perform();
+            browser.await(READY + ".span", "– Apr 17, 2026, 09:21");
+            assertThat(texts("figcaption").get(0)).endsWith("… 99");
+            assertThat(texts(".marks")).containsExactly("");
+
+            browser.await("[data-zoom=later]").click();
+            browser.await(READY + ".span", "– Apr 17, 2026, 09:22");
+            assertThat(texts("figcaption").get(0)).containsPattern("… 9\\.\\d$");
+            browser.await("[data-zoom=whole]").click();
+            browser.await(READY + ".span", "09:40:00");
+
+            browser.await(".picker summary").click();
+            browser.await(".find").sendKeys("канал 177");
+            browser.await(".boxes input").click();
+            browser.await("figcaption", "Канал 177");
+            assertThat(browser.complaints(address("/assets"))).isEmpty();
+        }
+
+        /** The numbers 1 to 20 add up to 210. */
+        @Test
+        void addsUpByMonthAndCategoryAcrossAChangeOfType() {
+            open("en", "/datasets/sales");
+            browser.await(READY + ".months");
+            assertThat(texts("#picture .months :is(tbody, tfoot) tr"))
+                    .containsExactly(
+                            "January 2026 20 2,100,002.10",
+                            "February 2026 20 4,200,004.20",
+                            "March 2026 20 -210,000.00",
+                            "Total 60 6,090,006.30");
+
+            new Select(browser.await("#picture-month")).selectByValue("2026-01");
+            browser.await(".categories tfoot", "2,100,002.10");
+            assertThat(texts(".categories tbody tr"))
+                    .startsWith("<b>Клей 20 кг 1 200,000.20")
+                    .endsWith("All others 5 150,000.15");
+            new Select(browser.await("#picture-sum")).selectByIndex(0);
+            browser.await(".categories th:last-child", "Rows");
+
+            open("en", "/files/" + PictureRows.SALES.key());
+            browser.await(".months tfoot", "2,100,002.10");
+            browser.await("#picture-chart").click();
+            browser.await("figcaption", "10,000.01 … 200,000.2");
+        }
+
+        @Test
+        void drawsALineForEachSensorWhenTheRowsArePublished() throws Exception {
+            open("en", "/files/" + PictureRows.SENSORS.key());
+            browser.await("#picture", "when the rows are in PostgreSQL");
+
+            PictureRows.list(bot.database, 3, PictureRows.SENSORS, 300);
+
+            browser.await(READY + ".span", "Time, s: 0.5 – 100");
+            assertThat(texts("figcaption bdi")).containsExactlyInAnyOrder("<i>north: 8 … 9.5", "o'hare: 6 … 7.5");
+            assertThat(PageFit.problems(browser, "picture-sensors")).isEmpty();
+        }
+
+        @Test
+        void readsManyRowsOnlyOnRequestAndSaysWhatIsMissing() {
+            for (String name : List.of("large", "old")) {
+                PictureRows.list(
+                        bot.database,
+                        10 + name.length(),
+                        new FileRef("drive", FileRef.idOf("drive", name), 1, name),
+                        2_000_000);
+            }
+            bot.database.change(
+                    transaction -> transaction.update("UPDATE landfall.files SET status = 'expired' WHERE name = 'old'"));
+            open("en", "/datasets/drive");
+
+            browser.await(READY + ".hint", "4,024,000 rows");
+            browser.await(READY + "button").click();
+
+            browser.await(READY + ".message", "1 file is not shown");
+            browser.await("figcaption", "-10 … 99");
+        }
+
+        @Test
+        @Tag("long")
+        void fitsEveryScreenInBothLanguages() throws Exception {
+            for (String language : List.of("en", "ru")) {
+                for (String dataset : List.of("drive", "sales")) {
+                    open(language, dataset.equals("drive") ? "/files/" + PictureRows.RECORDING.key() : "/datasets/sales");
+                    browser.await(READY + ".controls");
+                    assertThat(PageFit.problems(browser, "picture-" + dataset + "-" + language))
+                            .isEmpty();
+                }
             }
         }
-    }
 
-    /** From the request for the file's page until its chart is drawn. The times are only printed. */
-    @Test
-    @Tag("long")
-    @SuppressWarnings("SystemOut")
-    void drawsALargeRecordingAndPrintsItsTimes() {
-        List<Long> millis = new ArrayList<>();
-        for (int run = 0; run < 5; run++) {
-            open("en", "/files/" + PictureRows.RECORDING.key());
-            millis.add((Long) browser.driver().executeAsyncScript("""
-                    const look = () => document.querySelector('canvas') ? arguments[0](Math.round(performance.now())) : requestAnimationFrame(look);
-                    look();"""));
-            assertThat(browser.await(READY + "canvas").getSize().getWidth()).isPositive();
+        /** From the request for the file's page until its chart is drawn. The times are only printed. */
+        @Test
+        @Tag("long")
+        @SuppressWarnings("SystemOut")
+        void drawsALargeRecordingAndPrintsItsTimes() {
+            List<Long> millis = new ArrayList<>();
+            for (int run = 0; run < 5; run++) {
+                open("en", "/files/" + PictureRows.RECORDING.key());
+                millis.add((Long) browser.driver().executeAsyncScript("""
+                        const look = () => document.querySelector('canvas') ? arguments[0](Math.round(performance.now())) : requestAnimationFrame(look);
+                        look();"""));
+                assertThat(browser.await(READY + "canvas").getSize().getWidth()).isPositive();
+            }
+            System.out.println("chart of 200 channels and 24,000 rows, ms: " + millis);
         }
-        System.out.println("chart of 200 channels and 24,000 rows, ms: " + millis);
     }
 }

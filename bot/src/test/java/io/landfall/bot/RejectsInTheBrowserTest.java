@@ -2,7 +2,6 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.outgoing.PublishEvents;
 import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Request;
@@ -21,7 +20,6 @@ import io.landfall.contract.ledger.RowPlace;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.preview.RejectsRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +34,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The page of rejected rows and the commands that it sends. */
+@Tag("heavy")
 final class RejectsInTheBrowserTest {
     private static final String MARKUP = " <b>\"1&2\"+";
     private static final Replacement ZERO = new Replacement("day", ".О3.25", true, ".03.25");
@@ -79,11 +79,7 @@ final class RejectsInTheBrowserTest {
         server = bot.bot.pages(0);
         bot.take(TestEvents.wholeWay(FILE));
         bot.worker.answer(RejectsRequest.class, this::list);
-        PublishEvents publish = bot.bot.publishEvents(this::answer);
-        bot.bot.work("job", () -> {
-            publish.publishWaiting();
-            return Duration.ofMillis(10);
-        });
+        bot.publishWith(bot.bot.publishEvents(this::answer)::publishWaiting);
         browser.size(1366, 1000);
         browser.driver().manage().deleteAllCookies();
         browser.driver().get("http://127.0.0.1:" + server.port() + "/rejects/" + FILE.dataset() + "/" + FILE.fileId());

@@ -26,6 +26,7 @@ import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -249,6 +250,7 @@ class RowsGridTest {
     }
 
     @Test
+    @Tag("heavy")
     void aPersonPagesFiltersAndSortsInRussian() throws Exception {
         try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
             browser.driver().get(offices.address(ROWS));

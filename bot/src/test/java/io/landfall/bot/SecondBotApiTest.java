@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bot with a Bot API server that others wrote: the npm package telegram-test-api. */
+@Tag("heavy")
 class SecondBotApiTest {
     private static final Path SOURCE = Path.of("src/test/telegram-test-api");
     private static final Path INSTALLED = Path.of("target/telegram-test-api");

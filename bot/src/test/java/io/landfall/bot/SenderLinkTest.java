@@ -203,6 +203,7 @@ class SenderLinkTest {
     }
 
     @Test
+    @Tag("heavy")
     void updatesTheListWhileACorrectionIsTyped() throws Exception {
         FileRef wrong = linked.sealed(TestEvents.file("North/a.csv"), "North", List.of(), "twelve");
         put("b.csv", "", "x");
@@ -232,6 +233,7 @@ class SenderLinkTest {
     }
 
     @Test
+    @Tag("heavy")
     @Tag("long")
     void fitsPhoneAndDesktopInEveryStateAndLanguage() throws Exception {
         Map<String, FileRef> files = new TreeMap<>(Map.of(

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -59,6 +60,7 @@ class SheetInTheBrowserTest {
     }
 
     @Test
+    @Tag("heavy")
     void marksWithTheKeyboardTakesMarksBackAndSavesThem() throws Exception {
         try (Offices offices = new Offices(folder, Offices.CONTRACT);
                 Browser browser = Browser.start(folder.resolve("profile"), true)) {

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,7 @@ class TelegramWaysTest {
     }
 
     @ParameterizedTest
+    @Tag("heavy")
     @ValueSource(strings = {"http", "socks5"})
     void goesThroughAProxyWithALogin(String scheme) throws Exception {
         try (ServerProcess proxy = ProxyServer.start(scheme, folder)) {

@@ -46,6 +46,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -320,6 +321,7 @@ class TokensTest {
     }
 
     @Test
+    @Tag("heavy")
     void theExampleSendsAFileAndReadsRows() throws Exception {
         Process send = example(
                 sends,
@@ -341,6 +343,7 @@ class TokensTest {
     }
 
     @Test
+    @Tag("heavy")
     void thePageFitsAndKeepsANewTokenThroughAnUpdate() throws Exception {
         try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
             browser.driver().get(offices.address("/login"));

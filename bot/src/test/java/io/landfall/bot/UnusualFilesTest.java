@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Scanner;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class UnusualFilesTest {
     }
 
     @Test
+    @Tag("heavy")
     void showsTheReasonAndItsButtonsOnThePage() throws Exception {
         try (Browser browser = Browser.start(folder.resolve("profile"), false);
                 NameNodeStub hdfs = new NameNodeStub();

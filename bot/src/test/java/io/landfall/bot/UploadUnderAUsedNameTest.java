@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class UploadUnderAUsedNameTest {
     }
 
     @Test
+    @Tag("heavy")
     void thePageAsksFirst(@TempDir Path profile) throws Exception {
         try (Offices offices = new Offices(folder, Offices.CONTRACT);
                 Browser browser = Browser.start(profile, false)) {

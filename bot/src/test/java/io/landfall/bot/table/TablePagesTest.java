@@ -52,7 +52,7 @@ class TablePagesTest {
     @BeforeAll
     static void starts(@TempDir Path folder) throws Exception {
         String reader = UUID.randomUUID().toString();
-        owner = TestDatabase.open(folder);
+        owner = TestDatabase.connect(folder);
         owner.change(transaction ->
                 transaction.update("CREATE ROLE reader LOGIN PASSWORD '" + reader + "' IN ROLE pg_read_all_data;"
                         + "CREATE SCHEMA landfall; CREATE TABLE landfall.tables AS SELECT 'wells' AS name, 'wells' AS dataset;"
@@ -133,6 +133,7 @@ class TablePagesTest {
     }
 
     @Test
+    @Tag("heavy")
     @Tag("long")
     void fitsEveryScreen(@TempDir Path profile) throws Exception {
         try (Browser browser = Browser.start(profile, true)) {

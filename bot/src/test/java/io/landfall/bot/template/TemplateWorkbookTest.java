@@ -32,6 +32,7 @@ import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.util.CellReference;
 import org.apache.poi.ss.util.CellUtil;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -194,6 +195,7 @@ class TemplateWorkbookTest {
     }
 
     @Test
+    @Tag("heavy")
     void isStillATemplateAfterLibreOfficeSavedIt(@TempDir Path folder) throws Exception {
         assumeTrue(
                 Files.exists(Path.of("/usr/lib/libreoffice/program/libsclo.so")), "LibreOffice Calc is not installed");
