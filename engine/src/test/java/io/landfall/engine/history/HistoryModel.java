@@ -1,11 +1,16 @@
 package io.landfall.engine.history;
 
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Which rows count once all questions are answered. It knows what people meant, and shares no code with {@link Decide}. */
-final class HistoryModel {
+public final class HistoryModel {
+    /** Day 0. */
+    public static final LocalDate START = LocalDate.of(2026, 1, 1);
+
     private HistoryModel() {}
 
     /** The contracts that are played. */
@@ -41,7 +46,11 @@ final class HistoryModel {
         }
     }
 
-    record Row(int id, int day, int amount) {}
+    public record Row(int id, int day, int amount) {
+        LocalDate date() {
+            return START.plusDays(day);
+        }
+    }
 
     /**
      * One content of a document.
@@ -49,7 +58,13 @@ final class HistoryModel {
      * @param document stays when it is edited; a higher one was sent later
      * @param bytes stays when it is corrected
      */
-    record Content(int document, int bytes, int modified, String sender, List<Row> rows) {
+    public record Content(int document, int bytes, int modified, String sender, List<Row> rows) {
+        public String csv() {
+            return rows.stream()
+                    .map(row -> row.id() + ",item " + row.id() + "," + row.date() + "," + row.amount() + "\n")
+                    .collect(Collectors.joining("", "id,item,day,amount\n", ""));
+        }
+
         int first() {
             return rows.stream().mapToInt(Row::day).min().orElseThrow();
         }

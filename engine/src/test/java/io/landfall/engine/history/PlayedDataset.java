@@ -3,71 +3,55 @@ package io.landfall.engine.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
-import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.ledger.KeptCompanion;
-import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.sender.Senders;
 import io.landfall.engine.history.HistoryModel.Content;
 import io.landfall.engine.history.HistoryModel.Row;
-import io.landfall.engine.history.rows.StoredTables;
-import io.landfall.engine.history.rows.StoredVersionRows;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A dataset with real parts, whose changes stay in memory. It checks the effect of each change against the rows that count. */
+/** Follows the changes of a {@link HistoryWriter}, and checks the effect of each against the rows that count. */
 final class PlayedDataset {
-    private static final LocalDate START = LocalDate.of(2026, 1, 1);
-
     final DatasetState state = new DatasetState();
     final ClosedBooks books = new ClosedBooks();
     final List<Change> changes = new ArrayList<>();
+    final HistoryWriter writer;
 
-    private final StoredTables tables;
     private final String name;
     private final HistoryModel.Kind kind;
     private final boolean hasKey;
-    private final Map<String, Integer> generations = new HashMap<>();
-    private final Map<FileRef, Content> contents = new HashMap<>();
+    private int contracts;
 
-    private Rules rules;
-    private StoredVersionRows rows;
-
-    PlayedDataset(StoredTables tables, String name, HistoryModel.Kind kind, boolean hasKey) {
-        this.tables = tables;
+    PlayedDataset(HistoryWriter.Factory writers, String name, HistoryModel.Kind kind, boolean hasKey)
+            throws IOException {
         this.name = name;
         this.kind = kind;
         this.hasKey = hasKey;
-        this.rules = rules("integer", "North");
-        this.rows = new StoredVersionRows(tables.hdfs(), rules);
+        this.writer = writers.open(contract("integer", "North"));
     }
 
-    private Rules rules(String typeOfId, String north) {
+    private Document contract(String typeOfId, String north) {
         String yaml = """
                 apiVersion: v3.1.0
                 kind: DataContract
                 id: %s
-                version: 1.0.0
+                version: %d.0.0
                 status: active
-                customProperties: [%s, {property: landfall.senders, value: [{name: %s, id: North, folder: North}, {name: South}]}]
+                customProperties: [%s, {property: landfall.unusual, value: ignore},
+                  {property: landfall.senders, value: [{name: %s, id: North, formerNames: [Nord], folder: North}, {name: South}]}]
                 schema:
                   - name: rows
                     properties:
@@ -75,18 +59,13 @@ final class PlayedDataset {
                       - {name: item, logicalType: string}
                       - {name: day, logicalType: date}
                       - {name: amount, logicalType: number, physicalType: "decimal(18,2)"}
-                """.formatted(name, kind.property, north, typeOfId, hasKey);
-        return new Rules(ContractReader.read(name + ContractReader.SUFFIX, yaml.getBytes(StandardCharsets.UTF_8)));
+                """.formatted(name, ++contracts, kind.property, north, typeOfId, hasKey);
+        return new Document(name + ContractReader.SUFFIX, yaml.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Older parts keep their types. */
     void changeContract(String typeOfId, String north) throws Exception {
-        rules = rules(typeOfId, north);
-        rows = new StoredVersionRows(tables.hdfs(), rules);
-
-        rows.know(state.versions());
-        assertThat(commit(Change.Kind.CONTRACT, new Step.Recompare(Map.of())).effect())
-                .isEqualTo(Effect.NONE);
+        writer.changeContract(contract(typeOfId, north));
+        follow(false).ifPresent(change -> assertThat(change.effect()).isEqualTo(Effect.NONE));
     }
 
     String path(String file) {
@@ -94,76 +73,39 @@ final class PlayedDataset {
     }
 
     void put(String path, Content content, int modified) throws Exception {
-        FileRef file = next(path);
-        Optional<Version> known = Decide.known(
-                state,
-                rules,
-                new Decide.Sighting(file, "bytes " + content.bytes(), "", sender(path), Optional.empty()));
-        commit(
-                Change.Kind.ARRIVAL,
-                known.isPresent()
-                        ? new Step.Repeat(
-                                file,
-                                file.key(),
-                                Instant.ofEpochSecond(modified),
-                                known.get().id())
-                        : new Step.Arrive(store(file, content, List.of()), Map.of()));
+        writer.put(path, content, modified);
+        follow(false);
     }
 
     void correct(String path, Content content) throws Exception {
-        FileRef file = next(path);
-        KeptCompanion corrections = new KeptCompanion(KeptCompanion.CORRECTIONS, "", "", 0, Instant.EPOCH, file.key());
-        commit(
-                Change.Kind.CORRECTION,
-                new Step.Reread(
-                        state.place(file.fileId()).orElseThrow().version(),
-                        store(file, content, List.of(corrections))));
+        writer.correct(path, content);
+        follow(false);
     }
 
-    private FileRef next(String path) {
-        return new FileRef(name, path(path), generations.merge(path, 1, Integer::sum), path);
-    }
-
-    private String sender(String path) {
-        Senders senders = rules.contract().senders();
-        return senders.ofPath(path).map(senders::idOf).orElse("");
-    }
-
-    private Version store(FileRef file, Content content, List<KeptCompanion> companions) throws Exception {
-        String csv = content.rows().stream()
-                .map(row ->
-                        row.id() + ",item " + row.id() + "," + START.plusDays(row.day()) + "," + row.amount() + "\n")
-                .collect(Collectors.joining("", "id,item,day,amount\n", ""));
-        LedgerEntry entry = tables.store(rules.contract(), file, csv)
-                .content(Optional.empty(), "bytes " + content.bytes())
-                .version(csv.length(), Instant.ofEpochSecond(content.modified()))
-                .time(LedgerEntry.SEALED, Instant.ofEpochSecond(content.modified()))
-                .companions(companions, Map.of())
-                .build();
-        tables.seal(List.of(entry));
-        contents.put(file, content);
-        rows.arriving(entry, tables.summary(file));
-        Optional<Span> span = rows.span(Version.Stored.of(entry));
-        return Version.of(
-                entry,
-                new Version.Facts(
-                        sender(file.name()),
-                        span,
-                        span.map(Span::last).filter(any -> !kind.hasMonths()),
-                        rows.delivery(Version.Stored.of(entry))));
-    }
-
-    Change commit(Change.Kind why, Step step) throws Exception {
-        List<Row> before = counting();
+    /** Returns the change of the step, unless it changed nothing. */
+    Optional<Change> commit(Change.Kind why, Step step) throws Exception {
         boolean isAcceptance = step instanceof Step.Accept
                 || (step instanceof Step.Reply reply
                         && namesClosedPeriod(state.version(reply.version()).orElseThrow()));
-        Decide decide = new Decide(rules, rows);
-        Change decided =
-                decide.change(state, new Change.Cause(why, "", Instant.EPOCH, "", Message.NONE, 0), List.of(step));
-        Change change = Json.read(Json.bytes(decided), Change.class);
+        writer.commit(why, step);
+        return follow(isAcceptance);
+    }
+
+    /** Folds the change of a step and those that follow from it. Returns the first. */
+    private Optional<Change> follow(boolean isAcceptance) throws IOException {
+        int known = changes.size();
+        for (Optional<Change> next = writer.change(state.number() + 1);
+                next.isPresent();
+                next = writer.change(state.number() + 1)) {
+            fold(next.get(), isAcceptance && changes.size() == known);
+        }
+        writer.assertAgrees(state);
+        return changes.stream().skip(known).findFirst();
+    }
+
+    private void fold(Change change, boolean isAcceptance) {
+        List<Row> before = counting();
         state.apply(change);
-        rows.know(change.versions());
         changes.add(change);
         List<Row> after = counting();
         books.check(state, after, isAcceptance);
@@ -172,12 +114,6 @@ final class PlayedDataset {
                         .mapToLong(total -> total.amount().longValueExact())
                         .sum())
                 .isEqualTo(total(after) - total(before));
-        if (kind.hasSeries()) {
-            for (Version outdated : decide.outdated(state, change)) {
-                commit(Change.Kind.REVIEW, new Step.Review(outdated.id(), Map.of()));
-            }
-        }
-        return change;
     }
 
     static boolean namesClosedPeriod(Version version) {
@@ -189,7 +125,7 @@ final class PlayedDataset {
 
     /** Of snapshots, each item's last day in each month. */
     private long total(List<Row> counting) {
-        Function<Row, List<Object>> item = row -> List.of(row.id(), YearMonth.from(START.plusDays(row.day())));
+        Function<Row, List<Object>> item = row -> List.of(row.id(), YearMonth.from(row.date()));
         Map<List<Object>, Integer> last = counting.stream().collect(Collectors.toMap(item, Row::day, Math::max));
         return counting.stream()
                 .filter(row ->
@@ -214,8 +150,7 @@ final class PlayedDataset {
     }
 
     Content content(String version) {
-        return Objects.requireNonNull(
-                contents.get(state.version(version).orElseThrow().stored().file()));
+        return writer.content(state.version(version).orElseThrow().stored());
     }
 
     List<Row> counting() {

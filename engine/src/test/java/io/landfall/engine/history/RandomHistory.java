@@ -10,7 +10,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.engine.history.HistoryModel.Content;
 import io.landfall.engine.history.HistoryModel.Kind;
 import io.landfall.engine.history.HistoryModel.Row;
-import io.landfall.engine.history.rows.StoredTables;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Two senders who do random things in their folders, and an owner who answers as they meant it, at once or late. */
-final class RandomHistory {
+final class RandomHistory implements AutoCloseable {
     private static final int STEPS = 14;
     private static final int ROWS = 12;
     private static final int YEAR = 40;
@@ -43,19 +43,26 @@ final class RandomHistory {
     private final Map<String, Content> folder = new TreeMap<>();
     private final Set<Integer> overlapped = new HashSet<>();
     private final Set<Integer> added = new HashSet<>();
+    private boolean hasOwnMistakes;
     private int clock;
     private int today = ROWS;
 
-    RandomHistory(StoredTables tables, int seed) {
+    RandomHistory(HistoryWriter.Factory writers, int seed) throws IOException {
         random = new Random(seed * 0x9e3779b97f4a7c15L);
         kind = List.of(Kind.values()).get(seed % Kind.values().length);
         hasKey = kind.name().endsWith("KEY") || random.nextBoolean();
         hasOneName = random.nextInt(4) == 0;
-        dataset = new PlayedDataset(tables, "history-" + seed, kind, hasKey);
+        dataset = new PlayedDataset(writers, "history-" + seed, kind, hasKey);
         story.add(kind + (hasKey ? " with a key" : " without a key"));
     }
 
+    @Override
+    public void close() {
+        dataset.writer.close();
+    }
+
     void play() throws Exception {
+        hasOwnMistakes = dataset.writer.carriesCorrections();
         for (int step = 0; step < STEPS; step++) {
             List<String> names = List.copyOf(folder.keySet());
             if (names.isEmpty()) {
@@ -229,6 +236,11 @@ final class RandomHistory {
             }
         }
         clock++;
+        if (hasOwnMistakes) {
+            // The model carries no corrections, so no other file has the value that may get corrected.
+            Row row = rows.get(rows.size() / 2);
+            rows.set(rows.size() / 2, new Row(row.id(), row.day(), 30_000 + 10_000 * clock));
+        }
         return new Content(clock, clock, clock, sender, rows);
     }
 
@@ -429,7 +441,9 @@ final class RandomHistory {
     private Doubt.Answer meant(Version version) {
         Doubt doubt = version.decision().doubt().orElseThrow();
         int document = dataset.content(version.id()).document();
-        if (doubt.options().get(0).answer() == Doubt.Answer.STORE) {
+        boolean endsCorrections = doubt.topic() == Doubt.Topic.CORRECTED
+                && doubt.options().stream().anyMatch(option -> option.answer() == Doubt.Answer.STORE);
+        if (endsCorrections || doubt.options().get(0).answer() == Doubt.Answer.STORE) {
             return Doubt.Answer.STORE;
         }
         if (doubt.others().stream().anyMatch(other -> dataset.content(other).document() == document)) {
@@ -446,8 +460,9 @@ final class RandomHistory {
         story.add(answer + " for " + version.name() + ": " + doubt.text());
         given.add(answer);
         Change change = dataset.commit(
-                Change.Kind.ANSWER,
-                new Step.Reply(version.id(), doubt.question().id(), answer));
+                        Change.Kind.ANSWER,
+                        new Step.Reply(version.id(), doubt.question().id(), answer))
+                .orElseThrow();
         boolean isAskedAnew = change.effect().equals(Effect.NONE)
                 && change.versions().stream()
                         .filter(now -> now.id().equals(version.id()))
