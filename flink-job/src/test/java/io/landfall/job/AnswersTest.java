@@ -24,11 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that wait, their answers, and corrections of files that differ from their contracts. */
@@ -54,17 +54,14 @@ class AnswersTest {
               - {property: landfall.filePattern, value: ['*.csv', '*/*.csv']}
             """;
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
-    private static Hdfs hdfs;
+    private RunningJob job;
+    private Hdfs hdfs;
 
-    @BeforeAll
-    static void startsTheJob() throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         for (String dataset : List.of("days", "twins", "office")) {
             Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), CONTRACT.formatted(dataset));
@@ -75,12 +72,12 @@ class AnswersTest {
             """);
         Files.writeString(
                 datasets.resolve("old.odcs.yaml"), CONTRACT.formatted("old").replace("ask", "strict"));
-        job = RunningJob.start(folder, datasets, SETTLE, RANGE_BYTES);
-        hdfs = Hdfs.connect(job.hdfs().root());
+        job = RunningJob.start(test, folder, datasets, SETTLE, RANGE_BYTES);
+        hdfs = job.store();
     }
 
-    @AfterAll
-    static void stopsTheJob() {
+    @AfterEach
+    void stopsTheJob() {
         job.close();
     }
 
@@ -126,7 +123,7 @@ class AnswersTest {
         assertThat(sealed.companions())
                 .singleElement()
                 .matches(kept -> !kept.path().isEmpty());
-        RunningJob.await("the cleared inbox", () -> Files.notExists(job.inbox().resolve("names/a.csv")));
+        job.runUntil("the cleared inbox", () -> Files.notExists(job.inbox().resolve("names/a.csv")));
         apply(Files.readString(folder.resolve("datasets/names.odcs.yaml")).replace("by hand", "by Anna"));
         ContractStore store = new ContractStore(hdfs);
         assertThat(store.document(
@@ -139,6 +136,7 @@ class AnswersTest {
     }
 
     @Test
+    @Tag("heavy")
     void countsOneOfTwoEqualFilesThatWaited() throws Exception {
         String content = HEADER + "A,01/02/2025,1\n";
         job.drop("twins", "a.csv", content.getBytes(StandardCharsets.UTF_8));
@@ -199,19 +197,19 @@ class AnswersTest {
                 .anyMatch(note -> note.endsWith("stay with their records, in these lines: 4"));
     }
 
-    private static void apply(String contract) throws IOException {
+    private void apply(String contract) throws IOException {
         new ApplyContracts(hdfs, Clock.systemUTC())
                 .apply(
                         List.of(new ContractReader.Document("a.odcs.yaml", contract.getBytes(StandardCharsets.UTF_8))),
                         "test");
     }
 
-    private static LedgerEntry drop(String dataset, String name, String content) throws Exception {
+    private LedgerEntry drop(String dataset, String name, String content) throws Exception {
         job.drop(dataset, name, content.getBytes(StandardCharsets.UTF_8));
         return job.closed(dataset, name, 1);
     }
 
-    private static LedgerEntry correct(LedgerEntry entry, String lines) throws Exception {
+    private LedgerEntry correct(LedgerEntry entry, String lines) throws Exception {
         String dataset = entry.file().dataset();
         job.drop(
                 dataset,
@@ -220,7 +218,7 @@ class AnswersTest {
         return next(entry);
     }
 
-    private static LedgerEntry next(LedgerEntry entry) throws Exception {
+    private LedgerEntry next(LedgerEntry entry) throws Exception {
         return job.closed(
                 entry.file().dataset(), entry.file().name(), entry.file().generation() + 1);
     }
@@ -234,18 +232,17 @@ class AnswersTest {
         return Map.of("dataset", entry.file().dataset(), "fileId", entry.file().fileId());
     }
 
-    private static CommandResult answer(String name, LedgerEntry entry, String choice, boolean lasting)
-            throws Exception {
+    private CommandResult answer(String name, LedgerEntry entry, String choice, boolean lasting) throws Exception {
         Map<String, String> arguments = new TreeMap<>(file(entry));
         arguments.putAll(Map.of("question", id(entry), "choice", choice, "lasting", String.valueOf(lasting)));
         return send(name, "answer", arguments);
     }
 
-    private static CommandResult send(String name, String verb, Map<String, String> arguments) throws Exception {
+    private CommandResult send(String name, String verb, Map<String, String> arguments) throws Exception {
         return job.ask("answers-" + name, verb, arguments);
     }
 
-    private static List<String> rows(LedgerEntry entry) throws Exception {
+    private List<String> rows(LedgerEntry entry) throws Exception {
         assertThat(entry.failure()).isEmpty();
         return RunningJob.query(
                 "SELECT shop, day, amount FROM " + job.parquet(entry, Part.Kind.CURATED) + " ORDER BY _row");

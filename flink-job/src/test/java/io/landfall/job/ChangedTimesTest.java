@@ -16,11 +16,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,14 +30,11 @@ class ChangedTimesTest {
     private static final String APRIL = SalesFolder.rows(4, 1, 4, 100);
     private static final String AMBIGUOUS = "1,03/04/2026,5\n2,05/06/2026,7\n";
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     private static RunningJob job;
 
     @BeforeAll
     static void startsTheJob(@TempDir Path folder) throws Exception {
-        job = RunningJob.start(
+        job = RunningJob.direct(
                 folder, Files.createDirectories(folder.resolve("datasets")), Duration.ofMillis(100), 1 << 20);
     }
 
@@ -62,7 +57,7 @@ class ChangedTimesTest {
             FileStatus status = sales.status(name);
             long before = arrivals(sales, name);
             Files.setLastModifiedTime(job.inbox().resolve(sales.dataset).resolve(name), FileTime.from(time));
-            RunningJob.await("the claim of " + name, () -> arrivals(sales, name) > before);
+            job.runUntil("the claim of " + name, () -> arrivals(sales, name) > before);
             sales.awaitIdle();
 
             assertThat(sales.counting("id, day, amount")).as(name).containsExactlyInAnyOrderElementsOf(rows);
@@ -154,7 +149,7 @@ class ChangedTimesTest {
                 new ExportRejects(sales.hdfs).write(List.of(first), out).csv());
         String name = sales.dataset + ".rejects.csv";
         job.drop(sales.dataset, name, table.replace("seven", "7").getBytes(StandardCharsets.UTF_8));
-        RunningJob.await("the correction", () -> sales.newest(name).isPresent());
+        job.runUntil("the correction", () -> sales.newest(name).isPresent());
         sales.awaitIdle();
         if (isUndone) {
             undo(sales, Change.Kind.CORRECTION);

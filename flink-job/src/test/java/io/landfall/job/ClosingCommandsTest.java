@@ -22,20 +22,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Closed periods through the whole graph. A command with an id that was used before is a replay. */
+/** Closed periods through the whole job. A command with an id that was used before is a replay. */
 class ClosingCommandsTest {
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
     static Path folder;
 
@@ -46,9 +41,9 @@ class ClosingCommandsTest {
     static void startsTheJob() throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve("first.odcs.yaml"), OfficeDataset.contract("first", ""));
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(100), 1 << 20);
-        hdfs = Hdfs.connect(job.hdfs().root());
-        RunningJob.await("the history", () -> History.isInForce(hdfs));
+        job = RunningJob.direct(folder, datasets, Duration.ofMillis(100), 1 << 20);
+        hdfs = job.store();
+        job.runUntil("the history", () -> History.isInForce(hdfs));
     }
 
     @AfterAll
@@ -77,7 +72,7 @@ class ClosingCommandsTest {
         OfficeDataset sales = closedMarch("late", "", "A,03-01,10");
         job.drop("late", "b.csv", "id,day,amount\nB,2026-03-31,20\n".getBytes(StandardCharsets.UTF_8));
         job.drop("late", "c.csv", "id,day,amount\nC,2026-04-01,30\n".getBytes(StandardCharsets.UTF_8));
-        RunningJob.await("both files", () -> sales.state().versions().size() == 3);
+        job.runUntil("both files", () -> sales.state().versions().size() == 3);
         sales.awaitIdle();
         assertThat(sales.rows()).isEqualTo("A=10 C=30");
         String question = newest(sales, "b.csv").question().orElseThrow().id();
@@ -178,7 +173,7 @@ class ClosingCommandsTest {
         sales.send("a.csv", "A,03-01,10", "B,03-01,20");
         sales.done("close", "close", "period", "2026-03");
         sales.apply(OfficeDataset.contract("retyped", ADDITIONS).replace("integer", "number"));
-        RunningJob.await("the question", () -> !sales.state().doubted().isEmpty());
+        job.runUntil("the question", () -> !sales.state().doubted().isEmpty());
         sales.awaitIdle();
         assertThat(Commits.of(hdfs).catchUp("retyped").claims()).isEmpty();
         sales.done("no", "answer", "question", sales.question("a.csv"), "choice", "refuse");

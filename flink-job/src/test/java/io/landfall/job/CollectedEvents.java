@@ -2,6 +2,7 @@ package io.landfall.job;
 
 import io.landfall.contract.event.StageEvent;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.api.connector.sink2.SinkWriter;
@@ -14,6 +15,15 @@ final class CollectedEvents implements Sink<StageEvent> {
 
     static List<StageEvent> all() {
         return EVENTS;
+    }
+
+    static Optional<StageEvent> last() {
+        return EVENTS.stream().reduce((one, other) -> other);
+    }
+
+    /** Call it before a job starts on a new root, whose events may have the ids of earlier ones. */
+    static void clear() {
+        EVENTS.clear();
     }
 
     @Override

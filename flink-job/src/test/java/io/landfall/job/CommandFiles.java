@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.connector.source.Source;
 import org.apache.flink.configuration.Configuration;
@@ -28,23 +29,26 @@ final class CommandFiles {
 
     static Source<StageEvent, ?, ?> watching(Path folder) {
         return FileSource.forRecordStreamFormat(new Format(), new org.apache.flink.core.fs.Path(folder.toUri()))
-                .monitorContinuously(Duration.ofMillis(100))
+                .monitorContinuously(Duration.ofMillis(50))
                 .build();
     }
 
+    /** Sends a command, whose id may have been sent before. */
     static void send(Path folder, String id, String verb, Map<String, String> arguments) throws IOException {
-        sendAgain(folder, id, "1", verb, arguments);
+        Path part = Files.write(folder.resolve("." + id), Json.bytes(new Written(id, verb, arguments)));
+        Files.move(part, folder.resolve(id + "." + UUID.randomUUID()), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Sends a command whose id may have been sent before. */
-    static void sendAgain(Path folder, String id, String time, String verb, Map<String, String> arguments)
-            throws IOException {
-        byte[] json = Json.bytes(new Written(id, new Command(verb, arguments, "test")));
-        Path part = Files.write(folder.resolve("." + id), json);
-        Files.move(part, folder.resolve(id + "." + time), StandardCopyOption.ATOMIC_MOVE);
+    /** What the job's source makes of a command: the command, or its refusal. */
+    static StageEvent received(String id, String verb, Map<String, String> arguments) {
+        StageEvent event = new StageEvent(
+                id, id, "/test", Instant.EPOCH, EventType.COMMAND.sequence(), new Command(verb, arguments, "test"));
+        return new CommandReader(StageEvent.FLINK_JOB)
+                .read(CloudEventCodec.encode(event), Instant.EPOCH)
+                .orElseThrow();
     }
 
-    private record Written(String id, Command command) {}
+    private record Written(String id, String verb, Map<String, String> arguments) {}
 
     private static final class Format extends SimpleStreamFormat<StageEvent> {
         private static final long serialVersionUID = 1L;
@@ -61,16 +65,7 @@ final class CommandFiles {
                     }
                     read = true;
                     Written written = Json.read(stream.readAllBytes(), Written.class);
-                    StageEvent event = new StageEvent(
-                            written.id(),
-                            written.id(),
-                            "/test",
-                            Instant.EPOCH,
-                            EventType.COMMAND.sequence(),
-                            written.command());
-                    return new CommandReader(StageEvent.FLINK_JOB)
-                            .read(CloudEventCodec.encode(event), Instant.EPOCH)
-                            .orElseThrow();
+                    return received(written.id(), written.verb(), written.arguments());
                 }
 
                 @Override

@@ -14,6 +14,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,49 +28,30 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.apache.flink.api.common.JobStatus;
-import org.apache.flink.core.execution.JobClient;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.apache.hadoop.fs.FSDataOutputStream;
-import org.apache.hadoop.fs.FileStatus;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each command, in the whole graph on a real HDFS. */
+/** Each command, in the whole job. */
 class ControlTest {
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RealHdfs hdfs;
-    private static JobClient job;
-    private static Path inbox;
-    private static Path commands;
-    private static int sent;
+    private RunningJob job;
+    private Hdfs hdfs;
+    private int sent;
 
-    /** The file {@code old.csv} is sealed under an older contract than all others. */
-    @BeforeAll
-    static void startsTheJob() throws Exception {
-        hdfs = RealHdfs.start(folder.resolve("hdfs"));
-        inbox = Files.createDirectories(folder.resolve("inbox"));
-        commands = Files.createDirectories(folder.resolve("commands"));
-        JobClient older = start(contracts("1.0.0"));
-        drop("older", "old.csv");
-        closed("older", "old.csv", 1);
-        older.cancel().get();
-        job = start(contracts("2.0.0"));
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
+        job = RunningJob.start(test, folder, contracts("1.0.0"), Duration.ofMillis(100), 64);
+        hdfs = job.store();
     }
 
-    private static JobClient start(Path datasets) throws Exception {
-        return RunningJob.submit(folder, hdfs, datasets, Duration.ofMillis(200), 64);
-    }
-
-    private static Path contracts(String version) throws IOException {
+    private Path contracts(String version) throws IOException {
         Path datasets = Files.createDirectories(folder.resolve("datasets-" + version));
         for (String dataset : List.of("older", "days", "held", "failing", "proven", "swept", "lost", "other")) {
             Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), """
@@ -95,10 +77,9 @@ class ControlTest {
         return datasets;
     }
 
-    @AfterAll
-    static void stopsTheJob() throws Exception {
-        job.cancel().get();
-        hdfs.close();
+    @AfterEach
+    void stopsTheJob() throws Exception {
+        job.close();
     }
 
     @Test
@@ -116,8 +97,8 @@ class ControlTest {
         assertThat(closed("days", "d2.csv", 2).supersedes()).contains(1);
         assertThat(closed("days", "d3.csv", 2).rows()).isEqualTo(new RowCounts(4, 3, 1, 0));
 
-        CommandFiles.sendAgain(commands, "days-1", "again", "reprocess", days);
-        RunningJob.await("the same answer twice", () -> answers("days-1").size() == 2);
+        job.send("days-1", "reprocess", days);
+        job.runUntil("the same answer twice", () -> answers("days-1").size() == 2);
         assertThat(answers("days-1")).containsExactly(answer, answer);
         assertThat(exists(Layout.ledger(UnitRef.of(file("days", "d1.csv", 2))))).isFalse();
         assertThat(exists(Layout.claim(UnitRef.of(file("days", "d2.csv", 3))))).isFalse();
@@ -129,6 +110,8 @@ class ControlTest {
 
     @Test
     void processesAgainWhatOlderContractsMade() throws Exception {
+        sealed("older", "old.csv");
+        job.startAnew(contracts("2.0.0"));
         drop("older", "new.csv");
         LedgerEntry fresh = closed("older", "new.csv", 1);
         assertThat(fresh.contractVersion()).isEqualTo("2.0.0");
@@ -148,6 +131,7 @@ class ControlTest {
     }
 
     @Test
+    @Tag("heavy")
     void keepsTheFilesOfAPausedDatasetOnHdfsUntilItGoesOn() throws Exception {
         CommandResult paused = ask("pause-1", "pause", Map.of("dataset", "held"));
         assertThat(paused.outcome()).isEqualTo(Outcome.DONE);
@@ -157,7 +141,7 @@ class ControlTest {
                 .endsWith(" by test");
         drop("held", "h.csv");
         FileRef held = file("held", "h.csv", 1);
-        RunningJob.await("its landing", () -> isPublished(held, EventType.FILE_LANDED));
+        job.runUntil("its landing", () -> isPublished(held, EventType.FILE_LANDED));
         drop("other", "after-pause.csv");
         closed("other", "after-pause.csv", 1); // the same look at the queue passed over the paused one
         assertThat(exists(Layout.queue(UnitRef.of(held)))).isTrue();
@@ -171,11 +155,12 @@ class ControlTest {
     }
 
     @Test
+    @Tag("heavy")
     void failsAFileByHandWhileItIsOnItsWay() throws Exception {
         ask("fail-pause", "pause", Map.of("dataset", "failing"));
         drop("failing", "f.csv");
         FileRef file = file("failing", "f.csv", 1);
-        RunningJob.await("its landing", () -> isPublished(file, EventType.FILE_LANDED));
+        job.runUntil("its landing", () -> isPublished(file, EventType.FILE_LANDED));
         Map<String, String> arguments =
                 Map.of("dataset", "failing", "fileId", file.fileId(), "reason", "the\nsensor was off");
         assertThat(ask("fail-1", "fail", arguments).message())
@@ -183,7 +168,7 @@ class ControlTest {
         LedgerEntry entry = closed("failing", "f.csv", 1);
         assertThat(entry.failure().orElseThrow().reason()).isEqualTo("by-hand");
         assertThat(entry.failure().orElseThrow().message()).startsWith("failed by hand by test: the sensor was off;");
-        RunningJob.await(
+        job.runUntil(
                 "the event",
                 () -> CollectedEvents.all().stream()
                         .anyMatch(event -> event.data() instanceof FileFailed failed
@@ -225,7 +210,7 @@ class ControlTest {
 
         LedgerEntry lacking = sealed("proven", "lacking.csv");
         String part = lacking.parts(Part.Kind.CURATED).get(0).path();
-        hdfs.files().delete(path(part), false);
+        delete(part);
         assertDeviation("verify-4", lacking, part + ": is not there");
 
         LedgerEntry swapped = sealed("proven", "swapped.csv");
@@ -250,32 +235,33 @@ class ControlTest {
         assertThat(all.message()).contains("deviations, 1 file without: ", "deviations.txt");
     }
 
-    private static void assertDeviation(String id, LedgerEntry entry, String deviation) throws Exception {
+    private void assertDeviation(String id, LedgerEntry entry, String deviation) throws Exception {
         CommandResult answer = verify(id, entry);
         assertThat(answer.outcome()).as(answer.message()).isEqualTo(Outcome.FAILED);
         assertThat(answer.message()).contains(entry.file().name(), deviation);
     }
 
-    private static CommandResult verify(String id, LedgerEntry entry) throws Exception {
+    private CommandResult verify(String id, LedgerEntry entry) throws Exception {
         return ask(
                 id,
                 "verify",
                 Map.of("dataset", entry.file().dataset(), "fileId", entry.file().fileId()));
     }
 
-    private static LedgerEntry sealed(String dataset, String name) throws Exception {
+    private LedgerEntry sealed(String dataset, String name) throws Exception {
         drop(dataset, name);
         return closed(dataset, name, 1);
     }
 
     @Test
+    @Tag("heavy")
     void whatIsMissingOnHdfsFailsItsFileAndNothingElse() throws Exception {
         LedgerEntry noCopy = sealed("lost", "no-copy.csv");
         LedgerEntry noPart = sealed("lost", "no-part.csv");
         LedgerEntry noBlock = sealed("lost", "no-block.csv");
         delete(noCopy.raw().orElseThrow().path());
         delete(noPart.parts(Part.Kind.CURATED).get(0).path());
-        hdfs.corrupt(noBlock.raw().orElseThrow().path());
+        job.hdfs().corrupt(noBlock.raw().orElseThrow().path());
         for (LedgerEntry entry : List.of(noCopy, noPart, noBlock)) {
             Map<String, String> file =
                     Map.of("dataset", "lost", "fileId", entry.file().fileId());
@@ -295,7 +281,7 @@ class ControlTest {
         List<String> names = List.of("copy.csv", "manifest.csv", "damaged.csv", "pointer.csv");
         for (String name : names) {
             drop("lost", name);
-            RunningJob.await("its landing", () -> isPublished(file("lost", name, 1), EventType.FILE_LANDED));
+            job.runUntil("its landing", () -> isPublished(file("lost", name, 1), EventType.FILE_LANDED));
         }
         delete(raw("copy.csv") + "/original");
         delete(raw("manifest.csv") + "/manifest.json");
@@ -306,7 +292,7 @@ class ControlTest {
         assertThat(reason("manifest.csv")).isEqualTo("missing-on-hdfs");
         assertThat(reason("damaged.csv")).isEqualTo("damaged-on-hdfs");
         assertThat(reason("pointer.csv")).isEqualTo("missing-on-hdfs");
-        assertThat(hdfs.files().listStatus(path(Layout.QUEUE + "/lost"))).isEmpty();
+        assertThat(hdfs.names(Layout.QUEUE + "/lost")).isEmpty();
 
         String again = file("lost", "manifest.csv", 1).fileId();
         ask("lost-again", "reprocess", Map.of("dataset", "lost", "fileId", again));
@@ -314,14 +300,14 @@ class ControlTest {
         assertThat(second.rows()).isEqualTo(new RowCounts(4, 3, 1, 0));
         assertThat(verify("lost-proof", second).outcome()).isEqualTo(Outcome.DONE);
         assertThat(sealed("other", "beside-lost.csv").status()).isEqualTo(Status.SEALED);
-        assertThat(job.getJobStatus().get()).isEqualTo(JobStatus.RUNNING);
+        assertThat(job.flink().status()).isEqualTo(JobStatus.RUNNING);
     }
 
     /** Folder of the raw copy of a first generation that is on its way. */
-    private static String raw(String name) throws IOException {
+    private String raw(String name) throws IOException {
         String key = file("lost", name, 1).key();
-        for (FileStatus day : hdfs.files().listStatus(path("raw/lost"))) {
-            String folder = "raw/lost/" + day.getPath().getName() + "/" + key;
+        for (String day : hdfs.names("raw/lost")) {
+            String folder = "raw/lost/" + day + "/" + key;
             if (exists(folder)) {
                 return folder;
             }
@@ -329,12 +315,13 @@ class ControlTest {
         throw new IllegalStateException(name + " has not landed");
     }
 
-    private static String reason(String name) throws Exception {
+    private String reason(String name) throws Exception {
         return closed("lost", name, 1).failure().orElseThrow().reason();
     }
 
-    private static void delete(String below) throws IOException {
-        assertThat(hdfs.files().delete(path(below), false)).as(below).isTrue();
+    private void delete(String below) throws IOException {
+        assertThat(exists(below)).as(below).isTrue();
+        hdfs.delete(below);
     }
 
     @Test
@@ -385,8 +372,8 @@ class ControlTest {
                 .isEqualTo("from is '1.2.2024', but must be a day such as 2026-01-31");
         assertThat(ask("odd-4", "reprocess", Map.of("dataset", "older")).message())
                 .startsWith("reprocess needs to know which files");
-        CommandFiles.sendAgain(commands, "odd-4", "other", "verify", Map.of("dataset", "older"));
-        RunningJob.await("a second answer", () -> answers("odd-4").size() == 2);
+        job.send("odd-4", "verify", Map.of("dataset", "older"));
+        job.runUntil("a second answer", () -> answers("odd-4").size() == 2);
         assertThat(answers("odd-4").get(1).message()).contains("was used for another command");
     }
 
@@ -396,10 +383,8 @@ class ControlTest {
                 + "2024-03-01T00:02:00,\"odd\nname\",1\n2024-03-01T00:03:00," + name + ",-3\n";
     }
 
-    private static CommandResult ask(String id, String verb, Map<String, String> arguments) throws Exception {
-        CommandFiles.send(commands, id, verb, arguments);
-        RunningJob.await("the answer to " + id, () -> !answers(id).isEmpty());
-        return answers(id).get(0);
+    private CommandResult ask(String id, String verb, Map<String, String> arguments) throws Exception {
+        return job.ask(id, verb, arguments);
     }
 
     private static List<CommandResult> answers(String id) {
@@ -415,12 +400,12 @@ class ControlTest {
                 .anyMatch(event -> event.id().startsWith(file.key() + "-") && event.type() == type);
     }
 
-    private static void drop(String dataset, String name) throws IOException {
+    private void drop(String dataset, String name) throws IOException {
         drop(dataset, name, Instant.now());
     }
 
-    private static void drop(String dataset, String name, Instant modified) throws IOException {
-        Path target = Files.createDirectories(inbox.resolve(dataset)).resolve(name);
+    private void drop(String dataset, String name, Instant modified) throws IOException {
+        Path target = Files.createDirectories(job.inbox().resolve(dataset)).resolve(name);
         Path part = Files.writeString(folder.resolve("part-" + ++sent), rows(name));
         Files.setLastModifiedTime(part, FileTime.from(modified));
         Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
@@ -430,46 +415,27 @@ class ControlTest {
         return new FileRef(dataset, FileRef.idOf(dataset, name), generation, name);
     }
 
-    /** Waits for the ledger's entry of a generation, and for its event. */
-    private static LedgerEntry closed(String dataset, String name, int generation) throws Exception {
-        FileRef file = file(dataset, name, generation);
-        RunningJob.await(
-                "the ledger entry of " + name,
-                () -> ReadLedger.entry(hdfs, file).isPresent());
-        LedgerEntry entry = ReadLedger.entry(hdfs, file).orElseThrow();
-        RunningJob.await(
-                "the event of " + name,
-                () -> isPublished(
-                        file, entry.status() == Status.SEALED ? EventType.FILE_SEALED : EventType.FILE_FAILED));
-        return entry;
+    private LedgerEntry closed(String dataset, String name, int generation) throws Exception {
+        return job.closed(dataset, name, generation);
     }
 
-    private static org.apache.hadoop.fs.Path path(String below) {
-        return new org.apache.hadoop.fs.Path(hdfs.root() + "/" + below);
+    private boolean exists(String below) throws IOException {
+        return hdfs.exists(below);
     }
 
-    private static boolean exists(String below) throws IOException {
-        return hdfs.files().exists(path(below));
+    private byte[] read(String below) throws IOException {
+        return hdfs.readExisting(below);
     }
 
-    private static byte[] read(String below) throws IOException {
-        try (var in = hdfs.files().open(path(below))) {
-            return in.readAllBytes();
-        }
-    }
-
-    private static void write(String below, String text) throws IOException {
+    private void write(String below, String text) throws IOException {
         write(below, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void write(String below, byte[] bytes) throws IOException {
-        try (FSDataOutputStream out = hdfs.files().create(path(below), true)) {
-            out.write(bytes);
-        }
+    private void write(String below, byte[] bytes) throws IOException {
+        hdfs.write(below, bytes);
     }
 
-    private static void age(String below) throws IOException {
-        long old = Instant.now().minus(Duration.ofHours(3)).toEpochMilli();
-        hdfs.files().setTimes(path(below), old, -1);
+    private void age(String below) throws IOException {
+        hdfs.touch(below, Instant.now().minus(Duration.ofHours(3)));
     }
 }

@@ -22,12 +22,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that correct and drop rejected rows, through the whole job. */
@@ -44,9 +42,6 @@ class CorrectByCommandTest {
                   - {name: id, logicalType: integer, required: true}
                   - {name: depth, physicalName: Глубина, logicalType: integer}
             """;
-
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
 
     @TempDir
     static Path folder;
@@ -69,7 +64,7 @@ class CorrectByCommandTest {
         Files.writeString(
                 datasets.resolve("mines.odcs.yaml"),
                 CONTRACT.formatted("mines") + "    quality: [{metric: invalidValues, mustBe: 0}]\n");
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 8 << 10);
+        job = RunningJob.direct(folder, datasets, Duration.ofMillis(200), 8 << 10);
     }
 
     @AfterAll
@@ -132,7 +127,7 @@ class CorrectByCommandTest {
                         "no wells; in the file: 13, 19, 25");
         assertThat(ask(file, "verify", Map.of()).message()).contains("holds from the raw copy to the footers");
 
-        Hdfs hdfs = Hdfs.connect(job.hdfs().root());
+        Hdfs hdfs = job.store();
         hdfs.write(
                 file.corrections().orElseThrow().path(),
                 Json.bytes(Corrections.NONE.with(new Corrections.Drop(List.of(1L), List.of(), "", ""))));
@@ -185,7 +180,7 @@ class CorrectByCommandTest {
         LedgerEntry file = send("holes", "a.csv", "1,1\n2,1x\n3,1\n");
         ask(file, "rejects", Map.of("workbook", "true"));
         ByteArrayOutputStream corrected = new ByteArrayOutputStream();
-        try (InputStream in = Hdfs.connect(job.hdfs().root())
+        try (InputStream in = job.store()
                         .open(Layout.rejectsWorkbook("holes", file.file().fileId()));
                 XSSFWorkbook book = new XSSFWorkbook(in)) {
             assertThat(book.getSheetAt(0).getRow(0).cellIterator())

@@ -26,14 +26,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rejected rows that people correct in a table and send back. */
@@ -44,9 +42,6 @@ class CorrectionTest {
     private static final long RANGE_BYTES = 16 << 10;
     private static final int DEPTH = 7;
     private static final int NAME = 8;
-
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
 
     @TempDir
     static Path folder;
@@ -72,7 +67,7 @@ class CorrectionTest {
                       - {name: depth, physicalName: Глубина, logicalType: number, logicalTypeOptions: {minimum: 0}}
                       - {name: place, physicalName: Место, logicalType: string, required: true}
                 """);
-        job = RunningJob.start(folder, datasets, SETTLE, RANGE_BYTES);
+        job = RunningJob.direct(folder, datasets, SETTLE, RANGE_BYTES);
     }
 
     @AfterAll
@@ -92,7 +87,7 @@ class CorrectionTest {
     }
 
     private static Written export(String dataset, String name, String to) throws IOException {
-        Hdfs hdfs = Hdfs.connect(job.hdfs().root());
+        Hdfs hdfs = job.store();
         List<LedgerEntry> rejected = hdfs.ledger().counting(dataset).stream()
                 .filter(entry -> entry.file().name().equals(name))
                 .toList();
@@ -124,10 +119,10 @@ class CorrectionTest {
         Map<String, String> workbookOfFile = new TreeMap<>(file);
         workbookOfFile.put("workbook", "true");
         workbookOfFile.put("language", "ru");
-        CommandFiles.send(job.commands(), "workbook", "rejects", workbookOfFile);
-        RunningJob.await("the workbook", () -> !answers("workbook").isEmpty());
+        job.send("workbook", "rejects", workbookOfFile);
+        job.runUntil("the workbook", () -> !answers("workbook").isEmpty());
         assertThat(answers("workbook")).containsExactly("500 rejected rows of куст 2026.csv");
-        try (InputStream in = Hdfs.connect(job.hdfs().root())
+        try (InputStream in = job.store()
                         .open(Layout.rejectsWorkbook("wells", first.file().fileId()));
                 XSSFWorkbook workbook = new XSSFWorkbook(in);
                 OutputStream out = Files.newOutputStream(corrected)) {
@@ -162,15 +157,15 @@ class CorrectionTest {
                 .containsExactly("410 rows corrected in куст 2026.csv", "куст 2026.csv: 90 rows are as before");
 
         // The corrections belong to the file: they are taken up whenever it is processed again.
-        CommandFiles.send(job.commands(), "again", "reprocess", file);
+        job.send("again", "reprocess", file);
         assertThat(stored(job.closed("wells", "куст 2026.csv", 3))).isEqualTo(after);
-        job.startAnew(folder.resolve("datasets"), SETTLE, RANGE_BYTES);
+        job.startAnew(folder.resolve("datasets"));
         job.drop("wells", "later.csv", "№;Глубина;Место\n1;1,5;A\n".getBytes(CYRILLIC));
         job.closed("wells", "later.csv", 1);
         assertThat(job.entry("wells", "куст 2026.csv", 4)).isEmpty();
         assertThat(job.entry("wells", "wells.rejects (1).xlsx", 2)).isEmpty();
-        CommandFiles.send(job.commands(), "verify", "verify", file);
-        RunningJob.await("the proof", () -> !answers("verify").isEmpty());
+        job.send("verify", "verify", file);
+        job.runUntil("the proof", () -> !answers("verify").isEmpty());
         assertThat(answers("verify")).allMatch(answer -> answer.contains("holds from the raw copy to the footers"));
 
         correctAgainAndUndo(first, before);
@@ -183,8 +178,7 @@ class CorrectionTest {
         String csv = Files.readString(left.csv()).replace("-1,Куст", "7,Куст").replace(',', '\t');
         job.drop("wells", "wells.rejects.csv", csv.getBytes(StandardCharsets.UTF_8));
         assertThat(job.closed("wells", "куст 2026.csv", 4).rows().stored()).isGreaterThan(2_900);
-        CommandFiles.send(
-                job.commands(),
+        job.send(
                 "undo",
                 "reprocess",
                 Map.of("dataset", "wells", "fileId", first.file().fileId(), "withoutCorrections", "true"));
@@ -193,11 +187,10 @@ class CorrectionTest {
 
     /** Waits for the entry and the event of a file with corrections; they may come after the corrected file is sealed. */
     private static FileCorrected corrected(String dataset, String name) throws Exception {
-        RunningJob.await(
-                "the entry of " + name, () -> job.entry(dataset, name, 1).isPresent());
+        job.runUntil("the entry of " + name, () -> job.entry(dataset, name, 1).isPresent());
         LedgerEntry entry = job.entry(dataset, name, 1).orElseThrow();
         assertThat(entry.status()).isEqualTo(Status.CORRECTION);
-        RunningJob.await(
+        job.runUntil(
                 "its event",
                 () -> RunningJob.event(entry.file(), EventType.FILE_CORRECTED).isPresent());
         return (FileCorrected) RunningJob.event(entry.file(), EventType.FILE_CORRECTED)
@@ -269,7 +262,7 @@ class CorrectionTest {
                 "rejects",
                 Map.of("dataset", "wells", "fileId", entry.file().fileId()));
         assertThat(Json.read(
-                                Hdfs.connect(job.hdfs().root())
+                                job.store()
                                         .readExisting(Layout.rejects(
                                                 "wells", entry.file().fileId())),
                                 RejectedRows.class)

@@ -28,18 +28,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands by which the web page changes contracts, in the running job. */
 class EditedContractsTest {
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
     static Path folder;
 
@@ -64,8 +59,8 @@ class EditedContractsTest {
                     customProperties: [{property: landfall.reading, value: ask}]
                     """.formatted(dataset));
         }
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 1 << 20);
-        hdfs = Hdfs.connect(job.hdfs().root());
+        job = RunningJob.direct(folder, datasets, Duration.ofMillis(200), 1 << 20);
+        hdfs = job.store();
     }
 
     @AfterAll
@@ -253,7 +248,7 @@ class EditedContractsTest {
     void proposesAContractForAFileThatOnlyMarksMakeReadable() throws Exception {
         job.drop("", "towns.csv", "Town,Boxes\nOgre,4\nTalsi,7\nBoxes,Town\nRiga,5\n".getBytes(StandardCharsets.UTF_8));
         FileRef unread = new FileRef(Layout.NO_DATASET, FileRef.idOf(Layout.NO_DATASET, "towns.csv"), 1, "towns.csv");
-        RunningJob.await(
+        job.runUntil(
                 "its refusal",
                 () -> RunningJob.event(unread, EventType.FILE_ARRIVED).isPresent());
         String marks = """
@@ -339,7 +334,7 @@ class EditedContractsTest {
 
     private static void propose(String name, String rows, String proposal) throws Exception {
         job.drop("", name, rows.getBytes(StandardCharsets.UTF_8));
-        RunningJob.await(
+        job.runUntil(
                 "the proposal " + proposal,
                 () -> hdfs.read(Layout.draft(proposal))
                         .filter(json ->

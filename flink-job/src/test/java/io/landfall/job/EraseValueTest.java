@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -30,52 +29,49 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code erase} through the whole graph. What is left is found by the bytes of all files, and by DuckDB in the parts. */
+/** {@code erase} through the whole job. What is left is found by the bytes of all files, and by DuckDB in the parts. */
 class EraseValueTest {
     private static final String OVERLAPPING = "{property: landfall.series, value: overlapping}";
     private static final AtomicLong IDS = new AtomicLong();
     private static final List<String> SMALL_FILES = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j");
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
-    private static Hdfs hdfs;
+    private RunningJob job;
+    private Hdfs hdfs;
 
-    @BeforeAll
-    static void startsTheJob() throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve("small.odcs.yaml"), OfficeDataset.contract("small", ""));
-        // Files that are there at the start settle together, but a checkpoint during the scan divides them.
-        Path small = Files.createDirectories(folder.resolve("inbox/small"));
-        for (String name : SMALL_FILES) {
-            String more = "Okafor-%1$s,2026-03-02,2\n%1$s,Okafor-%1$s,3\n".formatted(name);
-            Files.setLastModifiedTime(
-                    Files.writeString(small.resolve(name + ".csv"), twentyRows(name) + more),
-                    FileTime.from(Instant.parse("2026-04-01T10:00:00Z")));
-        }
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(100), 1 << 20);
-        hdfs = Hdfs.connect(job.hdfs().root());
-        RunningJob.await("the history", () -> History.isInForce(hdfs));
+        job = RunningJob.start(test, folder, datasets, Duration.ofMillis(100), 1 << 20);
+        hdfs = job.store();
+        job.runUntil("the history", () -> History.isInForce(hdfs));
     }
 
-    @AfterAll
-    static void stopsTheJob() {
+    @AfterEach
+    void stopsTheJob() {
         job.close();
     }
 
+    /** Needs HDFS: in a local folder, Hadoop leaves checksum files beside the parts that it writes anew. */
     @Test
+    @Tag("heavy")
     void erasesAnOldVersionFromWhatItSharesWithAnotherFile() throws Exception {
+        Path small = Files.createDirectories(folder.resolve("prepared"));
+        for (String each : SMALL_FILES) {
+            String more = "Okafor-%1$s,2026-03-02,2\n%1$s,Okafor-%1$s,3\n".formatted(each);
+            Files.writeString(small.resolve(each + ".csv"), twentyRows(each) + more);
+        }
+        job.dropAsOneUnit("small", "", small);
         OfficeDataset sales = new OfficeDataset(job, hdfs, "small");
         String name = "";
         for (String each : SMALL_FILES) {
@@ -192,11 +188,11 @@ class EraseValueTest {
                 .collect(Collectors.joining("", "id,day,amount\n", ""));
     }
 
-    private static OfficeDataset dataset(String name, String properties) throws IOException {
+    private OfficeDataset dataset(String name, String properties) throws IOException {
         return new OfficeDataset(job, hdfs, name).apply(OfficeDataset.contract(name, properties));
     }
 
-    private static ValueSearch erase(OfficeDataset dataset, String value, boolean dryRun) throws Exception {
+    private ValueSearch erase(OfficeDataset dataset, String value, boolean dryRun) throws Exception {
         String id = HexFormat.of().toHexDigits(IDS.incrementAndGet());
         hdfs.write(ValueSearch.valuePath(id), value.getBytes(StandardCharsets.UTF_8));
         assertThat(dataset.done(id, "erase", "list", id, "dryRun", dryRun)).doesNotContain(value);
@@ -209,7 +205,7 @@ class EraseValueTest {
                 .toList();
     }
 
-    private static List<String> filesWith(String value) throws Exception {
+    private List<String> filesWith(String value) throws Exception {
         List<String> found = new ArrayList<>();
         Deque<Hdfs.Child> open = new ArrayDeque<>();
         for (String top : List.of("raw", "curated", "quarantine", "ledger", "history", "index", "control")) {

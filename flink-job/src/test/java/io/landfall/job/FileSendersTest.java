@@ -10,7 +10,6 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ApplyContracts;
-import io.landfall.engine.hdfs.Hdfs;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,11 +25,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whose files are, in the whole job. */
@@ -60,13 +59,10 @@ class FileSendersTest {
               - {name: South, files: '*south*', column: invoice, startsWith: S-}
         """;
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
+    private RunningJob job;
 
-    private static RunningJob job;
-
-    @BeforeAll
-    static void startsTheJob(@TempDir Path folder) throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test, @TempDir Path folder) throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve("sales.odcs.yaml"), CONTRACT.formatted("sales", COLUMN) + SENDERS);
         Files.writeString(datasets.resolve("later.odcs.yaml"), CONTRACT.formatted("later", ""));
@@ -80,11 +76,11 @@ class FileSendersTest {
         Files.writeString(
                 datasets.resolve("apart.odcs.yaml"),
                 CONTRACT.formatted("apart", "") + SENDERS + "  - {property: landfall.delivery, value: [day]}\n");
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 16 << 10);
+        job = RunningJob.start(test, folder, datasets, Duration.ofMillis(200), 16 << 10);
     }
 
-    @AfterAll
-    static void stopsTheJob() {
+    @AfterEach
+    void stopsTheJob() {
         job.close();
     }
 
@@ -141,7 +137,7 @@ class FileSendersTest {
     void givesEarlierFilesTheirSendersUnderTheirOwnContractAndKeepsThemInCorrections() throws Exception {
         LedgerEntry first = drop("later", "a.csv", "N-1,2026-01-01\nN-2,");
         drop("later", "b.csv", "X-1,2026-01-01");
-        new ApplyContracts(Hdfs.connect(job.hdfs().root()), Clock.systemUTC())
+        new ApplyContracts(job.store(), Clock.systemUTC())
                 .apply(
                         List.of(new ContractReader.Document(
                                 "later.odcs.yaml",
@@ -210,6 +206,7 @@ class FileSendersTest {
     }
 
     @Test
+    @Tag("heavy")
     void storesOneOfTwoSendersFilesThatArriveTogetherWithOneKey() throws Exception {
         for (String folder : List.of("north", "South")) {
             put(
@@ -248,13 +245,13 @@ class FileSendersTest {
         assertThat(counting("apart")).containsExactlyInAnyOrder(south.file(), sameDelivery.file());
     }
 
-    private static List<FileRef> counting(String dataset) throws Exception {
-        return Hdfs.connect(job.hdfs().root()).ledger().counting(dataset).stream()
+    private List<FileRef> counting(String dataset) throws Exception {
+        return job.store().ledger().counting(dataset).stream()
                 .map(LedgerEntry::file)
                 .toList();
     }
 
-    private static LedgerEntry answer(LedgerEntry asking, String choice) throws Exception {
+    private LedgerEntry answer(LedgerEntry asking, String choice) throws Exception {
         send(
                 "answer",
                 asking,
@@ -262,28 +259,28 @@ class FileSendersTest {
         return next(asking);
     }
 
-    private static void put(String dataset, String name, String rows) throws Exception {
+    private void put(String dataset, String name, String rows) throws Exception {
         job.drop(dataset, name, ("invoice,day\n" + rows + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    private static LedgerEntry drop(String dataset, String name, String rows) throws Exception {
+    private LedgerEntry drop(String dataset, String name, String rows) throws Exception {
         put(dataset, name, rows);
         return job.closed(dataset, name, 1);
     }
 
-    private static LedgerEntry next(LedgerEntry entry) throws Exception {
+    private LedgerEntry next(LedgerEntry entry) throws Exception {
         return job.closed(
                 entry.file().dataset(), entry.file().name(), entry.file().generation() + 1);
     }
 
-    private static CommandResult send(String verb, LedgerEntry entry, Map<String, String> more) throws Exception {
+    private CommandResult send(String verb, LedgerEntry entry, Map<String, String> more) throws Exception {
         Map<String, String> arguments = new TreeMap<>(more);
         arguments.putAll(
                 Map.of("dataset", entry.file().dataset(), "fileId", entry.file().fileId()));
         return job.ask("senders-" + UUID.randomUUID(), verb, arguments);
     }
 
-    private static List<String> values(LedgerEntry entry, String column) throws Exception {
+    private List<String> values(LedgerEntry entry, String column) throws Exception {
         assertThat(entry.failure()).isEmpty();
         return RunningJob.query("SELECT " + column + " FROM " + job.parquet(entry, Part.Kind.CURATED)
                 + " WHERE _file_id = '" + entry.file().fileId() + "' ORDER BY _row");

@@ -14,11 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,30 +29,27 @@ class FolderChangesTest {
     private static final Duration SETTLE = Duration.ofMillis(200);
     private static final long RANGE_BYTES = 1 << 20;
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
-    private static Hdfs hdfs;
+    private RunningJob job;
+    private Hdfs hdfs;
 
-    @BeforeAll
-    static void start() throws Exception {
+    @BeforeEach
+    void start(TestInfo test) throws Exception {
         contract("folder-series", "{property: landfall.series, value: additions}");
         contract("folder-plain", "");
         contract("folder-cleared", "{property: landfall.after, value: delete}");
-        job = RunningJob.start(folder, folder.resolve("datasets"), SETTLE, RANGE_BYTES);
-        hdfs = Hdfs.connect(job.hdfs().root());
+        job = RunningJob.start(test, folder, folder.resolve("datasets"), SETTLE, RANGE_BYTES);
+        hdfs = job.store();
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         job.close();
     }
 
-    private static void contract(String dataset, String property) throws IOException {
+    private void contract(String dataset, String property) throws IOException {
         Files.writeString(
                 Files.createDirectories(folder.resolve("datasets")).resolve(dataset + ".odcs.yaml"),
                 """
@@ -68,7 +65,7 @@ class FolderChangesTest {
                 """.formatted(dataset, property));
     }
 
-    private static Path send(String dataset, String name, int month, int amount) throws Exception {
+    private Path send(String dataset, String name, int month, int amount) throws Exception {
         String before = counting(dataset, name);
         job.drop(
                 dataset,
@@ -76,20 +73,20 @@ class FolderChangesTest {
                 "day,item,amount\n2026-0%d-01,tea,10\n2026-0%<d-02,jam,11\n2026-0%<d-03,oil,%d\n"
                         .formatted(month, amount)
                         .getBytes(StandardCharsets.UTF_8));
-        RunningJob.await(
+        job.runUntil(
                 "the rows of " + name, () -> !Set.copyOf(List.of(before, "")).contains(counting(dataset, name)));
         return job.inbox().resolve(dataset).resolve(name);
     }
 
     /** The hashes of the contents that count under a name. */
-    private static String counting(String dataset, String name) throws IOException {
+    private String counting(String dataset, String name) throws IOException {
         return History.read(hdfs, dataset).state().counting().stream()
                 .filter(version -> version.name().equals(name))
                 .map(version -> version.stored().sha256())
                 .collect(Collectors.joining());
     }
 
-    private static boolean isGone(String dataset, String name) throws IOException {
+    private boolean isGone(String dataset, String name) throws IOException {
         return History.read(hdfs, dataset)
                 .state()
                 .place(FileRef.idOf(dataset, name))
@@ -107,7 +104,7 @@ class FolderChangesTest {
 
         Files.move(kept, file, StandardCopyOption.ATOMIC_MOVE);
 
-        RunningJob.await("the first version", () -> counting(dataset, "may.csv").equals(first));
+        job.runUntil("the first version", () -> counting(dataset, "may.csv").equals(first));
     }
 
     @ParameterizedTest
@@ -116,11 +113,11 @@ class FolderChangesTest {
         Path file = send(dataset, "feb.csv", 2, 12);
 
         Path away = Files.move(file, folder.resolve(dataset + "-feb"));
-        RunningJob.await("the mark", () -> isGone(dataset, "feb.csv"));
+        job.runUntil("the mark", () -> isGone(dataset, "feb.csv"));
         assertThat(counting(dataset, "feb.csv")).hasSize(64);
 
         Files.move(away, file);
-        RunningJob.await("the end of the mark", () -> !isGone(dataset, "feb.csv"));
+        job.runUntil("the end of the mark", () -> !isGone(dataset, "feb.csv"));
     }
 
     @ParameterizedTest
@@ -128,7 +125,7 @@ class FolderChangesTest {
     void aRenamedFileIsEditedWithoutAQuestion(String dataset) throws Exception {
         Path file = send(dataset, "b.csv", 6, 12);
         Files.move(file, file.resolveSibling("june.csv"));
-        RunningJob.await("the new name", () -> !counting(dataset, "june.csv").isEmpty());
+        job.runUntil("the new name", () -> !counting(dataset, "june.csv").isEmpty());
 
         send(dataset, "june.csv", 6, 13);
 
@@ -137,21 +134,22 @@ class FolderChangesTest {
     }
 
     @Test
+    @Tag("heavy")
     void marksWhatLeftWhileTheJobWasDownButNotWhatLandfallRemoved() throws Exception {
         String dataset = "folder-cleared";
         Path cleared = send(dataset, "cleared.csv", 1, 12);
-        RunningJob.await("its removal", () -> Files.notExists(cleared));
+        job.runUntil("its removal", () -> Files.notExists(cleared));
         contract(dataset, "");
-        job.startAnew(folder.resolve("datasets"), SETTLE, RANGE_BYTES);
+        job.startAnew(folder.resolve("datasets"));
         send(dataset, "deleted.csv", 3, 12);
 
         // The running job only sees that the inbox is away, and the next one knows nothing of the file.
         Path away = Files.move(job.inbox(), folder.resolve("away"));
         Files.delete(away.resolve(dataset).resolve("deleted.csv"));
-        job.startAnew(folder.resolve("datasets"), SETTLE, RANGE_BYTES);
+        job.startAnew(folder.resolve("datasets"));
         Files.move(away, job.inbox(), StandardCopyOption.ATOMIC_MOVE);
 
-        RunningJob.await("the mark", () -> isGone(dataset, "deleted.csv"));
+        job.runUntil("the mark", () -> isGone(dataset, "deleted.csv"));
         assertThat(isGone(dataset, "cleared.csv")).isFalse();
     }
 }

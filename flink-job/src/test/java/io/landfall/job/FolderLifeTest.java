@@ -17,11 +17,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,32 +39,29 @@ class FolderLifeTest {
     private static final String EDITED = rows(3, 1, 3, 10) + rows(3, 4, 4, 15);
     private static final String APRIL = rows(4, 1, 4, 100);
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
-    private static RunningJob job;
+    private RunningJob job;
 
     @Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest(name = "series: {0}")
     @ValueSource(booleans = {true, false})
     @interface WithAndWithoutSeries {}
 
-    @BeforeAll
-    static void startsTheJob(@TempDir Path folder) throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test, @TempDir Path folder) throws Exception {
         job = RunningJob.start(
-                folder, Files.createDirectories(folder.resolve("datasets")), Duration.ofMillis(100), 1 << 20);
+                test, folder, Files.createDirectories(folder.resolve("datasets")), Duration.ofMillis(100), 1 << 20);
     }
 
-    @AfterAll
-    static void stopsTheJob() {
+    @AfterEach
+    void stopsTheJob() {
         job.close();
     }
 
-    private static SalesFolder sales(boolean series) throws Exception {
+    private SalesFolder sales(boolean series) throws Exception {
         return new SalesFolder(job, series ? ADDITIONS : PLAIN);
     }
 
-    private static SalesFolder ofSenders(String preset) throws Exception {
+    private SalesFolder ofSenders(String preset) throws Exception {
         return new SalesFolder(job, preset, SENDERS)
                 .edit(
                         "      - {name: day",
@@ -86,6 +83,7 @@ class FolderLifeTest {
     }
 
     @Test
+    @Tag("heavy")
     void theSameFolderAndAnswersGiveTheSameRowsWithoutFlink(@TempDir Path scratch) throws Exception {
         SalesFolder sales = sales(true);
         sales.send("march.csv", MARCH);
@@ -111,7 +109,7 @@ class FolderLifeTest {
         SalesFolder sales = sales(true);
         LedgerEntry first = sales.send("draft.csv", MARCH);
         sales.rename("draft.csv", "march.csv");
-        RunningJob.await("the rename", () -> sales.status("march.csv") == FileStatus.COUNTS);
+        job.runUntil("the rename", () -> sales.status("march.csv") == FileStatus.COUNTS);
         sales.awaitIdle();
         sales.command("withdraw", "march.csv", Map.of("reason", "private"));
 
@@ -281,7 +279,7 @@ class FolderLifeTest {
         SalesFolder sales = sales(series);
         sales.send("a.csv", MARCH);
         sales.rename("a.csv", "b.csv");
-        RunningJob.await("the rename", () -> sales.status("a.csv") == FileStatus.RENAMED);
+        job.runUntil("the rename", () -> sales.status("a.csv") == FileStatus.RENAMED);
         sales.send("b.csv", EDITED);
         sales.hasSettledAt(45, "b.csv");
         assertThat(sales.send("b.csv", MARCH).status()).isEqualTo(Status.SEALED);

@@ -28,43 +28,40 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Commands about versions and changes, through the whole graph. */
+/** Commands about versions and changes, through the whole job. */
 class HistoryCommandsTest {
     private static final String OVERLAPPING = "{property: landfall.series, value: overlapping}";
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
-    private static Hdfs hdfs;
+    private RunningJob job;
+    private Hdfs hdfs;
 
-    @BeforeAll
-    static void startsTheJob() throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve("first.odcs.yaml"), OfficeDataset.contract("first", ""));
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(100), 1 << 20);
-        hdfs = Hdfs.connect(job.hdfs().root());
-        RunningJob.await("the history", () -> History.isInForce(hdfs));
+        job = RunningJob.start(test, folder, datasets, Duration.ofMillis(100), 1 << 20);
+        hdfs = job.store();
+        job.runUntil("the history", () -> History.isInForce(hdfs));
     }
 
-    @AfterAll
-    static void stopsTheJob() {
+    @AfterEach
+    void stopsTheJob() {
         job.close();
     }
 
-    private static OfficeDataset dataset(String name, String properties) throws IOException {
+    private OfficeDataset dataset(String name, String properties) throws IOException {
         return new OfficeDataset(job, hdfs, name).apply(OfficeDataset.contract(name, properties));
     }
 
@@ -124,7 +121,7 @@ class HistoryCommandsTest {
         assertThat(sales.rows()).isEqualTo("A=11 B=21 C=30");
 
         sales.apply(contract.replace("name: North", "name: Nord, id: North"));
-        RunningJob.await("the new name", () -> sales.rows("office").equals("A=Nord B=Nord C=Nord"));
+        job.runUntil("the new name", () -> sales.rows("office").equals("A=Nord B=Nord C=Nord"));
         sales.send("Nord/d.csv", "C,03-03,31");
         assertThat(sales.rows()).isEqualTo("A=11 B=21 C=31");
 
@@ -327,20 +324,20 @@ class HistoryCommandsTest {
     }
 
     @Test
+    @Tag("heavy")
     void processesASeriesAgainWhenAColumnGetsAnotherTypeAlsoAFileOnItsWay() throws Exception {
         OfficeDataset sales = dataset("retyped", OVERLAPPING);
         sales.send("a.csv", "A,03-01,10", "B,03-01,2.5");
         sales.send("a.csv", "C,03-02,30");
         sales.done("pause", "pause");
         job.drop("retyped", "b.csv", "id,day,amount\nD,2026-03-03,40\n".getBytes(StandardCharsets.UTF_8));
-        RunningJob.await(
-                "the landing", () -> hdfs.exists(Layout.queue(new UnitRef("retyped", sales.id("b.csv") + "-g1"))));
+        job.runUntil("the landing", () -> hdfs.exists(Layout.queue(new UnitRef("retyped", sales.id("b.csv") + "-g1"))));
         String before = sales.state().contract();
         sales.apply(OfficeDataset.contract("retyped", OVERLAPPING).replace("integer", "number"));
-        RunningJob.await("the change", () -> !sales.state().contract().equals(before));
+        job.runUntil("the change", () -> !sales.state().contract().equals(before));
         assertThat(sales.last(Kind.CONTRACT).cause().by()).isEqualTo("Anna");
         sales.done("resume", "resume");
-        RunningJob.await("the new rows", () -> sales.rows().equals("A=10.0 B=2.5 C=30.0 D=40.0"));
+        job.runUntil("the new rows", () -> sales.rows().equals("A=10.0 B=2.5 C=30.0 D=40.0"));
     }
 
     @Test

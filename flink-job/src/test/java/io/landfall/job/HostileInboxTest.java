@@ -9,13 +9,11 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RowCounts;
+import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.generator.HostileArchives;
 import io.landfall.generator.PackedBytes;
 import io.landfall.job.arrival.FileNameCodec;
-import io.landfall.job.arrival.InboxSource;
-import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
-import io.landfall.job.parsing.RawSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,17 +33,10 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.flink.api.common.JobStatus;
-import org.apache.flink.configuration.Configuration;
-import org.apache.flink.configuration.RestartStrategyOptions;
-import org.apache.flink.core.execution.JobClient;
-import org.apache.flink.runtime.testutils.MiniClusterResourceConfiguration;
-import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.apache.hadoop.fs.LocatedFileStatus;
 import org.apache.hadoop.fs.RemoteIterator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -121,12 +112,6 @@ class HostileInboxTest {
             "\uFFFDFF",
             "\uD83D\uDC7E");
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = new MiniClusterExtension(new MiniClusterResourceConfiguration.Builder()
-            .setNumberTaskManagers(1)
-            .setNumberSlotsPerTaskManager(2)
-            .build());
-
     @TempDir
     static Path folder;
 
@@ -147,9 +132,9 @@ class HostileInboxTest {
         FileRef cells = cells(inbox.resolve("cells"));
         try (RealHdfs hdfs = RealHdfs.start(hdfsFolder)) {
             Set<String> before = tree();
-            JobClient job = start(hdfs, inbox, datasets);
-            Map<FileRef, LedgerEntry> ledger = closed(hdfs, job);
-            assertThat(job.getJobStatus().get()).isEqualTo(JobStatus.RUNNING);
+            FlinkDriver job = start(hdfs, inbox, datasets);
+            Map<FileRef, LedgerEntry> ledger = closed(Hdfs.connect(hdfs.root()), job);
+            assertThat(job.status()).isEqualTo(JobStatus.RUNNING);
             assertThat(ledger)
                     .allSatisfy((file, entry) ->
                             assertThat(outcome(entry)).as(file.name()).isIn(allowed(file)));
@@ -161,7 +146,7 @@ class HostileInboxTest {
             assertThat(CollectedEvents.all())
                     .allSatisfy(event ->
                             assertThat(Json.bytes(event.data())).as(event.id()).hasSizeLessThan(900_000));
-            job.cancel().get();
+            job.stop();
         }
         System.out.println(expected.size() + " files and " + LINKS + " links, seed " + SEED);
     }
@@ -293,8 +278,9 @@ class HostileInboxTest {
         return new FileRef(dataset, FileRef.idOf(dataset, name), 1, name);
     }
 
-    private static JobClient start(RealHdfs hdfs, Path inbox, Path datasets) throws Exception {
-        JobContracts contracts = AppliedContracts.of(hdfs, datasets);
+    private static FlinkDriver start(RealHdfs hdfs, Path inbox, Path datasets) throws Exception {
+        CollectedEvents.clear();
+        AppliedContracts.apply(Hdfs.connect(hdfs.root()), datasets);
         JobSettings settings = new JobSettings(
                 hdfs.root(),
                 inbox.toString(),
@@ -308,24 +294,11 @@ class HostileInboxTest {
                 1 << 30,
                 Duration.ofMinutes(1),
                 1200);
-        Configuration configuration = LandfallJob.configuration(settings, Duration.ofSeconds(1));
-        configuration.set(RestartStrategyOptions.RESTART_STRATEGY, "none");
-        StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(configuration);
-        env.setParallelism(2);
-        Pipeline.define(
-                env,
-                settings,
-                contracts,
-                new Pipeline.Ends(
-                        new InboxSource(settings, contracts),
-                        new RawSource(settings),
-                        CommandFiles.watching(Files.createDirectories(folder.resolve("commands"))),
-                        new CollectedEvents()));
-        return env.executeAsync("hostile-inbox-test");
+        return new FlinkDriver(SharedFlink.cluster(), settings);
     }
 
     /** Waits for the ledger's word on every file, as long as files get it. */
-    private Map<FileRef, LedgerEntry> closed(RealHdfs hdfs, JobClient job) throws Exception {
+    private Map<FileRef, LedgerEntry> closed(Hdfs hdfs, FlinkDriver job) throws Exception {
         Map<FileRef, LedgerEntry> ledger = new LinkedHashMap<>();
         Instant deadline = Instant.now().plus(LONGEST_STANDSTILL);
         while (ledger.size() < expected.size()) {
@@ -341,7 +314,7 @@ class HostileInboxTest {
             List<FileRef> missing = new ArrayList<>(expected.keySet());
             missing.removeAll(ledger.keySet());
             List<FileRef> some = missing.subList(0, Math.min(5, missing.size()));
-            assertThat(job.getJobStatus().get().isTerminalState())
+            assertThat(job.status().isTerminalState())
                     .as("the job ended, with %s to come", some)
                     .isFalse();
             assertThat(Instant.now())

@@ -28,14 +28,14 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of files that are out of the ordinary, in the whole graph on a real HDFS, by contracts as people write them. */
+/** What becomes of files that are out of the ordinary, in the whole job, by contracts as people write them. */
 class IngestionTest {
     private static final String COLUMNS = """
                           - {name: sensor, logicalType: string, required: true}
@@ -43,27 +43,24 @@ class IngestionTest {
             """;
     private static final String ROWS = "sensor,value\na,1.5\nb,-2\nc,90\n";
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
-    private static Path inbox;
+    private RunningJob job;
+    private Path inbox;
 
-    @BeforeAll
-    static void startsTheJob() throws Exception {
-        job = RunningJob.start(folder, contracts(), Duration.ofMillis(300), 64);
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
+        job = RunningJob.start(test, folder, contracts(), Duration.ofMillis(300), 64);
         inbox = job.inbox();
     }
 
-    @AfterAll
-    static void stopsTheJob() throws Exception {
+    @AfterEach
+    void stopsTheJob() throws Exception {
         job.close();
     }
 
-    private static Path contracts() throws IOException {
+    private Path contracts() throws IOException {
         contract("plain", COLUMNS, "", "");
         contract("strict", COLUMNS, """
                     quality:
@@ -132,7 +129,7 @@ class IngestionTest {
         return folder.resolve("datasets");
     }
 
-    private static void contract(String id, String columns, String quality, String properties) throws IOException {
+    private void contract(String id, String columns, String quality, String properties) throws IOException {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         String patternGiven = properties.contains("landfall.filePattern")
                 ? ""
@@ -276,6 +273,7 @@ class IngestionTest {
     }
 
     @Test
+    @Tag("heavy")
     void storesTheSameContentOnceUnlessTheContractWantsItTwice() throws Exception {
         drop("plain", "first.csv", "sensor,value\nsame,1\n");
         LedgerEntry first = closed("plain", "first.csv", 1);
@@ -298,10 +296,11 @@ class IngestionTest {
     }
 
     @Test
+    @Tag("heavy")
     void clearsTheInboxOnlyAfterTheSealAndOnlyOfWhatWasSealed() throws Exception {
         drop("gone", "g.csv", ROWS);
         FileRef deleted = closed("gone", "g.csv", 1).file();
-        RunningJob.await("the deletion", () -> !Files.exists(inbox.resolve("gone/g.csv")));
+        job.runUntil("the deletion", () -> !Files.exists(inbox.resolve("gone/g.csv")));
         awaitCleared(deleted, "deleted");
         drop("gone", "bad.csv", "other\n1\n");
         assertThat(closed("gone", "bad.csv", 1).status()).isEqualTo(Status.FAILED);
@@ -325,9 +324,9 @@ class IngestionTest {
         awaitWaiting("plain", "x.txt", "a name that matches");
     }
 
-    private static void awaitWaiting(String dataset, String name, String reason) throws Exception {
+    private void awaitWaiting(String dataset, String name, String reason) throws Exception {
         FileRef file = new FileRef(dataset, FileRef.idOf(dataset, name), 1, name);
-        RunningJob.await(
+        job.runUntil(
                 name + " to wait for " + reason,
                 () -> CollectedEvents.all().stream()
                         .filter(event -> event.data() instanceof FileArrived arrived
@@ -406,20 +405,20 @@ class IngestionTest {
         return bytes.toByteArray();
     }
 
-    private static void drop(String dataset, String name, String content) throws IOException {
+    private void drop(String dataset, String name, String content) throws IOException {
         drop(dataset, name, content.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void drop(String dataset, String name, byte[] content) throws IOException {
+    private void drop(String dataset, String name, byte[] content) throws IOException {
         job.drop(dataset, name, content);
     }
 
-    private static LedgerEntry closed(String dataset, String name, int generation) throws Exception {
+    private LedgerEntry closed(String dataset, String name, int generation) throws Exception {
         return job.closed(dataset, name, generation);
     }
 
-    private static void awaitCleared(FileRef file, String action) throws Exception {
-        RunningJob.await(
+    private void awaitCleared(FileRef file, String action) throws Exception {
+        job.runUntil(
                 "the event that it was " + action,
                 () -> RunningJob.event(file, EventType.FILE_CLEARED)
                         .map(StageEvent::data)
@@ -428,12 +427,12 @@ class IngestionTest {
                         .isPresent());
     }
 
-    private static List<String> rows(LedgerEntry entry, String columns) throws Exception {
+    private List<String> rows(LedgerEntry entry, String columns) throws Exception {
         return RunningJob.query(
                 "SELECT " + columns + " FROM " + job.parquet(entry, Part.Kind.CURATED) + " ORDER BY _row");
     }
 
-    private static List<String> bad(LedgerEntry entry, String columns) throws Exception {
+    private List<String> bad(LedgerEntry entry, String columns) throws Exception {
         return RunningJob.query(
                 "SELECT " + columns + " FROM " + job.parquet(entry, Part.Kind.QUARANTINE) + " ORDER BY _row");
     }

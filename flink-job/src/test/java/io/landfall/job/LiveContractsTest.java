@@ -34,12 +34,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Contracts that come and change while the job runs. It has no restart: a task that fails once ends it. */
@@ -49,26 +48,23 @@ class LiveContractsTest {
             .mapToObj(value -> value + "\n")
             .collect(Collectors.joining("", "value\n", ""));
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
-    private static ApplyContracts contracts;
+    private RunningJob job;
+    private ApplyContracts contracts;
 
-    @BeforeAll
-    static void startsTheJob() throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Document first = contract("levels", 1, 1);
         Files.write(datasets.resolve(first.name()), first.content());
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 64);
-        contracts = new ApplyContracts(Hdfs.connect(job.hdfs().root()), Clock.systemUTC());
+        job = RunningJob.start(test, folder, datasets, Duration.ofMillis(200), 64);
+        contracts = new ApplyContracts(job.store(), Clock.systemUTC());
     }
 
-    @AfterAll
-    static void stopsTheJob() throws Exception {
+    @AfterEach
+    void stopsTheJob() throws Exception {
         job.close();
     }
 
@@ -130,7 +126,7 @@ class LiveContractsTest {
     }
 
     /** The job looks for new contracts only now and then. Drops files until one is judged by this major version. */
-    private static void awaitInUse(int major) throws Exception {
+    private void awaitInUse(int major) throws Exception {
         long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
         String version = "";
         for (int attempt = 0; !version.equals(major + ".0.0"); attempt++) {
@@ -144,6 +140,7 @@ class LiveContractsTest {
     }
 
     @Test
+    @Tag("heavy")
     void takesFilesOfANewDatasetWhenItsContractIsAccepted() throws Exception {
         job.drop(
                 "rivers",
@@ -152,7 +149,7 @@ class LiveContractsTest {
         assertThat(waitsFor("2026/a.csv"))
                 .isEqualTo("a contract; 'accept rivers' takes the proposed one, which accepts 2 of 2 rows");
 
-        CommandFiles.send(job.commands(), "accept-1", "accept", Map.of("dataset", "rivers"));
+        job.send("accept-1", "accept", Map.of("dataset", "rivers"));
 
         LedgerEntry entry = job.closed("rivers", "2026/a.csv", 1);
         assertThat(entry.rows().stored()).isEqualTo(2);
@@ -165,7 +162,7 @@ class LiveContractsTest {
         job.drop("Пасека", "погода.csv", "Ветер,Градусы\nЮг,-4\n".getBytes(StandardCharsets.UTF_8));
         waitsFor("погода.csv");
         for (String dataset : List.of("paseka", "paseka-pogoda")) {
-            CommandFiles.send(job.commands(), "accept-" + dataset, "accept", Map.of("dataset", dataset));
+            job.send("accept-" + dataset, "accept", Map.of("dataset", dataset));
             assertThat(answer("accept-" + dataset)).endsWith("belong into the folder Пасека");
         }
 
@@ -180,7 +177,7 @@ class LiveContractsTest {
 
     @Test
     void proposesNoContractForACompanionAndReplacesNoneThatWasWritten() throws Exception {
-        Hdfs hdfs = Hdfs.connect(job.hdfs().root());
+        Hdfs hdfs = job.store();
         job.drop("engines", "a.yaml", "aim: full load\nengine: 7\n".getBytes(StandardCharsets.UTF_8));
         job.drop("engines", "torque.csv", "rpm,torque\n800,12\n900,14\n".getBytes(StandardCharsets.UTF_8));
         waitsFor("torque.csv");
@@ -189,7 +186,7 @@ class LiveContractsTest {
 
         byte[] own = proposed.yaml().replace("version: 1.0.0", "version: 1.0.7").getBytes(StandardCharsets.UTF_8);
         new ApplyContracts(hdfs, Clock.systemUTC()).apply(List.of(new Document("engines.odcs.yaml", own)), "test");
-        CommandFiles.send(job.commands(), "accept-late", "accept", Map.of("dataset", "engines"));
+        job.send("accept-late", "accept", Map.of("dataset", "engines"));
 
         assertThat(answer("accept-late")).startsWith("engines keeps its contract");
         job.drop("engines", "next.csv", "rpm,torque\n850,13\n".getBytes(StandardCharsets.UTF_8));
@@ -205,7 +202,7 @@ class LiveContractsTest {
         dropIntoInbox("pull-1.yaml", "width: 12\n");
         dropIntoInbox("pull-1.csv", "Time (s),Force (N),Gap (mm)\n0.0,1.5,2\n0.5,2.5,4\n1.0,3.5,5\n");
         waitsFor("pull-1.csv");
-        CommandFiles.send(job.commands(), "accept-pull", "accept", Map.of("dataset", "pull"));
+        job.send("accept-pull", "accept", Map.of("dataset", "pull"));
 
         assertThat(job.closed("pull", "pull-1.csv", 1).parameters()).containsEntry("parameters.width", "12");
 
@@ -223,7 +220,7 @@ class LiveContractsTest {
                 .collect(Collectors.joining("", "Item,Quantity\n", ""));
         job.drop("crates", "first.csv", rows.getBytes(StandardCharsets.UTF_8));
         waitsFor("first.csv");
-        CommandFiles.send(job.commands(), "accept-crates", "accept", Map.of("dataset", "crates"));
+        job.send("accept-crates", "accept", Map.of("dataset", "crates"));
         assertThat(Unusual.of(job.closed("crates", "first.csv", 1))).isEmpty();
 
         job.drop(
@@ -244,7 +241,7 @@ class LiveContractsTest {
     /** The day could be the second of January or the first of February; nothing in the file says which. */
     @Test
     void asksWhatAFileLeavesOpenAndStoresItByTheAnswer() throws Exception {
-        Hdfs hdfs = Hdfs.connect(job.hdfs().root());
+        Hdfs hdfs = job.store();
         job.drop(
                 "visits",
                 "guests.csv",
@@ -261,14 +258,14 @@ class LiveContractsTest {
                 .containsExactly(
                         List.of("Oslo", "2026-02-01", "12", "true"), List.of("Riga", "2026-02-02", "", "false"));
 
-        CommandFiles.send(job.commands(), "accept-asks", "accept", Map.of("dataset", "visits", "ask", "true"));
+        job.send("accept-asks", "accept", Map.of("dataset", "visits", "ask", "true"));
         assertThat(answer("accept-asks")).contains("is not accepted yet", "01/02/2026");
         assertThat(first.yaml()).contains("landfall.open");
-        CommandFiles.send(job.commands(), "propose-1", "propose", Map.of("dataset", "visits", "answers", "1"));
+        job.send("propose-1", "propose", Map.of("dataset", "visits", "answers", "1"));
         assertThat(answer("propose-1")).isEqualTo("the contract accepts 2 of 2 rows");
-        CommandFiles.send(job.commands(), "propose-2", "propose", Map.of("dataset", "visits", "rename", "free=entry"));
+        job.send("propose-2", "propose", Map.of("dataset", "visits", "rename", "free=entry"));
         assertThat(answer("propose-2")).isEqualTo("the contract accepts 2 of 2 rows");
-        CommandFiles.send(job.commands(), "propose-3", "propose", Map.of("dataset", "visits", "rename", "entry=day"));
+        job.send("propose-3", "propose", Map.of("dataset", "visits", "rename", "entry=day"));
         assertThat(answer("propose-3")).startsWith("no contract can be drafted").contains("day");
         ProposedContract second = proposed(hdfs);
         assertThat(second.questions()).extracting(Question::chosen).containsExactly(1);
@@ -279,11 +276,9 @@ class LiveContractsTest {
                         new TableSample.Column("visitors", 1, 1, "12", "12"),
                         new TableSample.Column("entry", 0, 2, "", ""));
 
-        CommandFiles.send(
-                job.commands(), "accept-3", "accept", Map.of("dataset", "visits", "answers", "1", "ask", "true"));
+        job.send("accept-3", "accept", Map.of("dataset", "visits", "answers", "1", "ask", "true"));
         LedgerEntry entry = job.closed("visits", "guests.csv", 1);
-        CommandFiles.send(
-                job.commands(),
+        job.send(
                 "sample-1",
                 "sample",
                 Map.of("dataset", "visits", "fileId", entry.file().fileId()));
@@ -299,8 +294,8 @@ class LiveContractsTest {
         return Json.read(hdfs.read(Layout.draft("visits")).orElseThrow(), ProposedContract.class);
     }
 
-    private static String answer(String commandId) throws Exception {
-        RunningJob.await(
+    private String answer(String commandId) throws Exception {
+        job.runUntil(
                 "the answer to " + commandId, () -> answers(commandId).findAny().isPresent());
         return answers(commandId).findFirst().orElseThrow().message();
     }
@@ -314,13 +309,14 @@ class LiveContractsTest {
     }
 
     @Test
+    @Tag("heavy")
     void movesFilesFromTheInboxItselfIntoTheFolderOfTheirNewDataset() throws Exception {
         dropIntoInbox("lakes-2025.csv", "lake,depth\nOnega,127\n");
         dropIntoInbox("lakes-2026.csv", "lake,depth\nOnega,126\nLadoga,230\n");
         waitsFor("lakes-2025.csv");
         waitsFor("lakes-2026.csv");
 
-        CommandFiles.send(job.commands(), "accept-2", "accept", Map.of("dataset", "lakes"));
+        job.send("accept-2", "accept", Map.of("dataset", "lakes"));
 
         assertThat(job.closed("lakes", "lakes-2025.csv", 1).rows().stored()).isEqualTo(1);
         assertThat(job.closed("lakes", "lakes-2026.csv", 1).rows().stored()).isEqualTo(2);
@@ -383,15 +379,14 @@ class LiveContractsTest {
                         "61|'day', 'place': line 8 has the same, and it must be unique");
     }
 
-    private static void dropIntoInbox(String name, String content) throws IOException {
+    private void dropIntoInbox(String name, String content) throws IOException {
         Path part = job.inbox().resolve("." + name + ".part");
         Files.writeString(part, content);
         Files.move(part, job.inbox().resolve(name));
     }
 
-    private static String waitsFor(String name) throws Exception {
-        RunningJob.await(
-                "the event that " + name + " waits", () -> !reasons(name).isEmpty());
+    private String waitsFor(String name) throws Exception {
+        job.runUntil("the event that " + name + " waits", () -> !reasons(name).isEmpty());
         return reasons(name).get(0);
     }
 

@@ -6,24 +6,21 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.config.JobSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.apache.flink.core.execution.JobClient;
-import org.apache.flink.test.junit5.MiniClusterExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A job is lost between a seal and its next checkpoint, with events that had not reached Kafka. */
+@Tag("heavy")
 class LostEventsTest {
     private static final Duration SETTLE = Duration.ofMillis(200);
     private static final Duration NEVER = Duration.ofDays(1_000);
     private static final int RANGE_BYTES = 1 << 20;
     private static final FileRef FILE = new FileRef("counts", FileRef.idOf("counts", "a.csv"), 1, "a.csv");
-
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
 
     @Test
     void theNextJobPublishesThemAlthoughNeitherInboxNorQueueHasTheFile(@TempDir Path folder) throws Exception {
@@ -43,21 +40,24 @@ class LostEventsTest {
                 """);
         Path file = Files.createDirectories(folder.resolve("inbox/counts")).resolve(FILE.name());
         Files.writeString(file, "item,pieces\nbolt,3\n");
-        try (RealHdfs hdfs = RealHdfs.start(folder.resolve("hdfs"))) {
-            JobClient first = RunningJob.submit(folder, hdfs, datasets, SETTLE, RANGE_BYTES, NEVER);
+        try (RealHdfs hdfs = RealHdfs.shared()) {
+            CollectedEvents.clear();
+            Hdfs stored = Hdfs.connect(hdfs.root());
+            AppliedContracts.apply(stored, datasets);
+            JobSettings settings = RunningJob.settings(hdfs.root(), folder, SETTLE, RANGE_BYTES);
+            FlinkDriver first = new FlinkDriver(SharedFlink.cluster(), settings, NEVER);
             StageEvent lost = awaitSealed();
-            first.cancel().get();
+            first.stop();
             Files.delete(file);
             CollectedEvents.all().remove(lost);
 
-            JobClient next = RunningJob.submit(folder, hdfs, datasets, SETTLE, RANGE_BYTES);
+            FlinkDriver next = new FlinkDriver(SharedFlink.cluster(), settings);
 
             assertThat(awaitSealed()).isEqualTo(lost);
-            Hdfs stored = Hdfs.connect(hdfs.root());
             RunningJob.await(
                     "the removal of its marker",
                     () -> stored.names("flink/taken").isEmpty());
-            next.cancel().get();
+            next.stop();
         }
     }
 

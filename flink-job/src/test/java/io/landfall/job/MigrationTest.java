@@ -41,14 +41,11 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.flink.core.execution.JobClient;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterEach;
+import org.apache.flink.streaming.util.TestStreamEnvironment;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Today's job on what Landfall 0.1 stored. {@code release-0.1/make} made the data, and has the expected rows. */
@@ -56,22 +53,18 @@ class MigrationTest {
     private static final Duration SETTLE = Duration.ofMillis(100);
     private static final long RANGE_BYTES = 1 << 20;
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
     private Path folder;
 
     private final Map<String, byte[]> stored = new TreeMap<>();
-    private RealHdfs server;
     private Hdfs hdfs;
     private JobSettings settings;
 
     @BeforeEach
     void unpackTheDataOfTheFirstRelease() throws IOException {
-        server = RealHdfs.start(folder.resolve("hdfs"));
-        hdfs = Hdfs.connect(server.root());
-        settings = new JobSettings(server.root(), folder.resolve("inbox").toString(), SETTLE, SETTLE, RANGE_BYTES);
+        CollectedEvents.clear();
+        hdfs = Hdfs.connect(RealHdfs.shared().root());
+        settings = new JobSettings(hdfs.root(), folder.resolve("inbox").toString(), SETTLE, SETTLE, RANGE_BYTES);
         try (TarArchiveInputStream tar = new TarArchiveInputStream(
                 new GZIPInputStream(getClass().getResourceAsStream("/release-0.1/data.tar.gz")), "UTF-8")) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
@@ -90,16 +83,12 @@ class MigrationTest {
         }
     }
 
-    @AfterEach
-    void closeHdfs() {
-        server.close();
-    }
-
     @Test
+    @Tag("heavy")
     void keepsEveryGenerationAndEveryOldByteThroughInterruptions() throws Exception {
         interruptAt(EventType.FILE_FAILED);
         interruptAt(EventType.FILE_LANDED);
-        StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment();
+        StreamExecutionEnvironment env = new TestStreamEnvironment(SharedFlink.cluster(), 2);
         Migration.define(env, settings, new CollectedEvents());
         env.execute();
 
@@ -223,9 +212,10 @@ class MigrationTest {
                     .toList();
         }
         int before = CollectedEvents.all().size();
-        JobClient job = RunningJob.submit(folder, server, folder.resolve("datasets"), SETTLE, RANGE_BYTES);
+        AppliedContracts.apply(hdfs, folder.resolve("datasets"));
+        FlinkDriver job = new FlinkDriver(SharedFlink.cluster(), settings);
         try {
-            RunningJob.await(
+            job.runUntil(
                     "the claims of the inbox",
                     () -> CollectedEvents.all().stream()
                             .skip(before)
@@ -233,22 +223,16 @@ class MigrationTest {
                             .map(StageEvent::key)
                             .toList()
                             .containsAll(inInbox));
-            RunningJob.await("an empty queue", this::isQueueEmpty);
-            verifySales("verify-migrated-" + newFile);
+            job.runUntil("an empty queue", this::isQueueEmpty);
+            verifySales(job, "verify-migrated-" + newFile);
         } finally {
-            job.cancel().join();
-            RunningJob.await(
-                    "the end of the job", () -> job.getJobStatus().join().isGloballyTerminalState());
+            job.stop();
         }
     }
 
-    private void verifySales(String id) throws Exception {
-        CommandFiles.send(
-                folder.resolve("commands"),
-                id,
-                "verify",
-                Map.of("dataset", "sales", "from", "2026-03-01", "to", "2026-03-31"));
-        RunningJob.await("the result of verify", () -> result(id).isPresent());
+    private static void verifySales(FlinkDriver job, String id) throws Exception {
+        job.send(id, "verify", Map.of("dataset", "sales", "from", "2026-03-01", "to", "2026-03-31"));
+        job.runUntil("the result of verify", () -> result(id).isPresent());
         CommandResult result = result(id).orElseThrow();
         assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.DONE);
     }
@@ -278,7 +262,7 @@ class MigrationTest {
     }
 
     private List<String> generations(String dataset) throws IOException {
-        return ReadLedger.all(server, dataset).stream()
+        return ReadLedger.all(hdfs, dataset).stream()
                 .map(entry -> "%s %d %s %s"
                         .formatted(
                                 entry.file().name(),

@@ -75,7 +75,7 @@ record OfficeDataset(RunningJob job, Hdfs hdfs, String name) {
     void put(String file, String content) throws Exception {
         int before = generation(file);
         job.drop(name, file, content.getBytes(StandardCharsets.UTF_8));
-        RunningJob.await("the arrival of " + file, () -> generation(file) > before);
+        job.runUntil("the arrival of " + file, () -> generation(file) > before);
         awaitIdle();
     }
 
@@ -83,8 +83,7 @@ record OfficeDataset(RunningJob job, Hdfs hdfs, String name) {
         Files.move(
                 job.inbox().resolve(name).resolve(file),
                 job.inbox().resolve(name).resolve(to));
-        RunningJob.await(
-                "the rename of " + file, () -> !state().versionsAt(id(to)).isEmpty());
+        job.runUntil("the rename of " + file, () -> !state().versionsAt(id(to)).isEmpty());
         awaitIdle();
     }
 
@@ -93,7 +92,7 @@ record OfficeDataset(RunningJob job, Hdfs hdfs, String name) {
     }
 
     void awaitIdle() throws Exception {
-        RunningJob.await("an empty queue", () -> Commits.of(hdfs).read(name, any -> isQueueEmpty()));
+        job.runUntil("an empty queue", () -> Commits.of(hdfs).read(name, any -> isQueueEmpty()));
     }
 
     /** Under the lock of the history, since sealing may claim the next generation. */

@@ -27,31 +27,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole graph on a real HDFS, against an oracle that reads the inputs by itself. */
+@Tag("heavy")
 class PipelineTest {
     private static final Path PROJECT = Path.of("..");
-
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
 
     @TempDir
     static Path folder;
 
     private static RunningJob job;
-    private static Path commands;
 
     @BeforeAll
     static void startsTheJob() throws Exception {
-        job = RunningJob.start(folder, PROJECT.resolve("datasets"), Duration.ofMillis(300), 64 << 10);
-        commands = job.commands();
+        job = RunningJob.on(
+                SharedFlink.cluster(), folder, PROJECT.resolve("datasets"), Duration.ofMillis(100), 64 << 10);
     }
 
     @AfterAll
@@ -180,16 +176,15 @@ class PipelineTest {
         LedgerEntry first = closed("climate-daily", "weather-again.csv", 1);
         Map<String, String> arguments =
                 Map.of("dataset", "climate-daily", "fileId", first.file().fileId());
-        CommandFiles.send(commands, "again-1", "reprocess", arguments);
+        job.send("again-1", "reprocess", arguments);
         LedgerEntry second = closed("climate-daily", "weather-again.csv", 2);
         assertThat(second.rows()).isEqualTo(first.rows());
         assertThat(second.raw()).isEqualTo(first.raw());
         assertThat(second.supersedes()).contains(1);
-        RunningJob.await("an answer", () -> outcome("again-1") == Outcome.DONE);
+        job.runUntil("an answer", () -> outcome("again-1") == Outcome.DONE);
 
-        CommandFiles.send(
-                commands, "again-2", "reprocess", Map.of("dataset", "climate-daily", "fileId", "0".repeat(16)));
-        RunningJob.await("an answer", () -> outcome("again-2") == Outcome.REFUSED);
+        job.send("again-2", "reprocess", Map.of("dataset", "climate-daily", "fileId", "0".repeat(16)));
+        job.runUntil("an answer", () -> outcome("again-2") == Outcome.REFUSED);
     }
 
     private static @Nullable Outcome outcome(String commandId) {

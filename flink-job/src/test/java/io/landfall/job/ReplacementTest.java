@@ -27,11 +27,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,17 +42,14 @@ class ReplacementTest {
     private static final String DELIVERY = ASK + ", {property: landfall.delivery, value: [office, day]}";
     private static final Instant MONDAY = Instant.parse("2026-04-06T10:00:00Z");
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
-    private static Hdfs hdfs;
+    private RunningJob job;
+    private Hdfs hdfs;
 
-    @BeforeAll
-    static void startsTheJob() throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Map<String, String> properties = new TreeMap<>(Map.of("released", "", "confirmed", ""));
         List.of("asked", "added", "keyed", "overwritten", "damaged").forEach(name -> properties.put(name, ASK));
@@ -79,12 +76,12 @@ class ReplacementTest {
                     """.formatted(
                     dataset.getKey(), dataset.getValue(), dataset.getKey().equals("keyed")));
         }
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 1 << 20);
-        hdfs = Hdfs.connect(job.hdfs().root());
+        job = RunningJob.start(test, folder, datasets, Duration.ofMillis(200), 1 << 20);
+        hdfs = job.store();
     }
 
-    @AfterAll
-    static void stopsTheJob() {
+    @AfterEach
+    void stopsTheJob() {
         job.close();
     }
 
@@ -129,7 +126,7 @@ class ReplacementTest {
                         .getBytes(StandardCharsets.UTF_8));
         assertThat(job.closed("asked", "asked.rejects.csv", 1).failure()).isPresent();
         Files.setLastModifiedTime(job.inbox().resolve("asked/march.csv"), FileTime.from(MONDAY));
-        RunningJob.await(
+        job.runUntil(
                 "the touched file", () -> job.entry("asked", "march.csv", 3).isPresent());
         command("reprocess", "asked", "fixed.csv", Map.of());
         job.closed("asked", "fixed.csv", 3);
@@ -273,6 +270,7 @@ class ReplacementTest {
     /** Files of one day share a unit, and those of different days are sealed side by side. */
     @ParameterizedTest
     @CsvSource({"together, PT1M", "racing, P1D"})
+    @Tag("heavy")
     void ofVersionsThatArriveAtOnceOnlyTheNewestCounts(String dataset, Duration apart) throws Exception {
         Path prepared = Files.createDirectories(folder.resolve(dataset));
         List<String> names = List.of("c.csv", "a.csv", "f.csv", "e.csv", "b.csv", "d.csv");
@@ -283,7 +281,7 @@ class ReplacementTest {
         }
         Files.move(prepared, job.inbox().resolve(dataset), StandardCopyOption.ATOMIC_MOVE);
 
-        RunningJob.await("all versions", () -> {
+        job.runUntil("all versions", () -> {
             assertThat(counting(dataset)).hasSizeLessThan(2);
             return hdfs.ledger().newest(dataset).size() == names.size();
         });
@@ -291,12 +289,12 @@ class ReplacementTest {
         assertThat(hdfs.ledger().waiting(dataset)).isEmpty();
     }
 
-    private static LedgerEntry send(String dataset, String name, String content) throws Exception {
+    private LedgerEntry send(String dataset, String name, String content) throws Exception {
         job.drop(dataset, name, content.getBytes(StandardCharsets.UTF_8));
         return job.closed(dataset, name, 1);
     }
 
-    private static LedgerEntry answer(String dataset, String name, String choice) throws Exception {
+    private LedgerEntry answer(String dataset, String name, String choice) throws Exception {
         command(
                 "answer",
                 dataset,
@@ -309,14 +307,13 @@ class ReplacementTest {
         return job.closed(dataset, name, 2);
     }
 
-    private static CommandResult command(String verb, String dataset, String name, Map<String, String> more)
-            throws Exception {
+    private CommandResult command(String verb, String dataset, String name, Map<String, String> more) throws Exception {
         Map<String, String> arguments = new TreeMap<>(more);
         arguments.putAll(Map.of("dataset", dataset, "fileId", FileRef.idOf(dataset, name)));
         return job.ask(UUID.randomUUID().toString(), verb, arguments);
     }
 
-    private static List<String> counting(String dataset) throws IOException {
+    private List<String> counting(String dataset) throws IOException {
         return hdfs.ledger().counting(dataset).stream()
                 .map(entry -> entry.file().name())
                 .sorted()

@@ -11,11 +11,11 @@ import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
-import io.landfall.job.arrival.InboxSource;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.claim.ClaimFiles;
-import io.landfall.job.parsing.RawSource;
+import io.landfall.job.landing.generation.FileHistory;
+import io.landfall.job.ledger.Commits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,96 +32,113 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.apache.flink.api.common.JobID;
-import org.apache.flink.configuration.Configuration;
-import org.apache.flink.configuration.RestartStrategyOptions;
-import org.apache.flink.core.execution.JobClient;
-import org.apache.flink.runtime.testutils.MiniClusterResourceConfiguration;
-import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
-import org.apache.flink.test.junit5.MiniClusterExtension;
+import org.apache.flink.runtime.minicluster.MiniCluster;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestInfo;
 
-/** The whole graph on a mini cluster and a real HDFS, with an inbox to drop files into and a ledger to look at. */
+/**
+ * The job with an inbox to drop files into and a ledger to look at. It runs {@linkplain DirectDriver directly} over a local folder, or
+ * {@linkplain FlinkDriver in Flink} over a real HDFS. One at a time in a JVM.
+ */
 public final class RunningJob implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofMinutes(5);
+    private static final Duration SCAN_INTERVAL = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
 
-    private final Path folder;
-    private final RealHdfs hdfs;
-    private JobClient job;
+    private static @Nullable DuckDBConnection duckDb;
 
-    private RunningJob(Path folder, RealHdfs hdfs, JobClient job) {
-        this.folder = folder;
-        this.hdfs = hdfs;
-        this.job = job;
+    private final List<StageEvent> directCommands = new ArrayList<>();
+    private final JobSettings settings;
+    private final Hdfs store;
+    private final @Nullable Clusters clusters;
+    private JobDriver driver;
+
+    private record Clusters(MiniCluster flink, RealHdfs hdfs) {}
+
+    private RunningJob(JobSettings settings, Path datasets, @Nullable Clusters clusters) throws Exception {
+        CollectedEvents.clear();
+        this.settings = settings;
+        this.store = Hdfs.connect(settings.hdfs());
+        this.clusters = clusters;
+        this.driver = submit(datasets);
     }
 
-    /** One TaskManager with two slots; to be registered by the test. */
-    static MiniClusterExtension cluster() {
-        return new MiniClusterExtension(new MiniClusterResourceConfiguration.Builder()
-                .setNumberTaskManagers(1)
-                .setNumberSlotsPerTaskManager(2)
-                .build());
+    /** Starts without Flink and HDFS, with {@code inbox/} in a folder. */
+    static RunningJob direct(Path folder, Path datasets, Duration settle, long rangeBytes) throws Exception {
+        String root = Hdfs.scratchRoot(Files.createDirectory(folder.resolve("store")));
+        return new RunningJob(settings(root, folder, settle, rangeBytes), datasets, null);
     }
 
-    /** Starts HDFS and the job, with {@code inbox/} and {@code commands/} in a folder. */
-    static RunningJob start(Path folder, Path datasets, Duration settle, long rangeBytes) throws Exception {
-        RealHdfs hdfs = RealHdfs.start(folder.resolve("hdfs"));
-        return new RunningJob(folder, hdfs, submit(folder, hdfs, datasets, settle, rangeBytes));
-    }
-
-    /** Submits the job after applying the contracts of a folder. It has no restart: a task that fails once ends it. */
-    static JobClient submit(Path folder, RealHdfs hdfs, Path datasets, Duration settle, long rangeBytes)
+    /** Starts in Flink, with a new root on the shared HDFS. */
+    static RunningJob on(MiniCluster flink, Path folder, Path datasets, Duration settle, long rangeBytes)
             throws Exception {
-        return submit(folder, hdfs, datasets, settle, rangeBytes, Duration.ofSeconds(1));
+        RealHdfs hdfs = RealHdfs.shared();
+        return new RunningJob(settings(hdfs.root(), folder, settle, rangeBytes), datasets, new Clusters(flink, hdfs));
     }
 
-    static JobClient submit(
-            Path folder, RealHdfs hdfs, Path datasets, Duration settle, long rangeBytes, Duration checkpointInterval)
+    /** Starts in the shared Flink if the test {@linkplain #usesClusters uses clusters}, and otherwise directly. */
+    static RunningJob start(TestInfo test, Path folder, Path datasets, Duration settle, long rangeBytes)
             throws Exception {
-        JobContracts contracts = AppliedContracts.of(hdfs, datasets);
+        return usesClusters(test)
+                ? on(SharedFlink.cluster(), folder, datasets, settle, rangeBytes)
+                : direct(folder, datasets, settle, rangeBytes);
+    }
+
+    /** Whether a test has the tag {@code heavy} or {@code long}. */
+    public static boolean usesClusters(TestInfo test) {
+        return test.getTags().contains("heavy") || test.getTags().contains("long");
+    }
+
+    static JobSettings settings(String root, Path folder, Duration settle, long rangeBytes) throws IOException {
         Path inbox = Files.createDirectories(folder.resolve("inbox"));
-        Path commands = Files.createDirectories(folder.resolve("commands"));
-        JobSettings settings =
-                new JobSettings(hdfs.root(), inbox.toString(), Duration.ofMillis(100), settle, rangeBytes);
-        Configuration configuration = LandfallJob.configuration(settings, checkpointInterval);
-        configuration.set(RestartStrategyOptions.RESTART_STRATEGY, "none");
-        StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(configuration);
-        env.setParallelism(2);
-        Pipeline.define(
-                env,
-                settings,
-                contracts,
-                new Pipeline.Ends(
-                        new InboxSource(settings, contracts),
-                        new RawSource(settings),
-                        CommandFiles.watching(commands),
-                        new CollectedEvents()));
-        return env.executeAsync("landfall-test");
+        return new JobSettings(root, inbox.toString(), SCAN_INTERVAL, settle, rangeBytes);
     }
 
-    /** Ends the job and starts it anew without any state of Flink. */
-    void startAnew(Path datasets, Duration settle, long rangeBytes) throws Exception {
-        job.cancel().join();
-        job = submit(folder, hdfs, datasets, settle, rangeBytes);
+    private JobDriver submit(Path datasets) throws Exception {
+        AppliedContracts.apply(store, datasets);
+        return clusters == null
+                ? new DirectDriver(settings, directCommands)
+                : new FlinkDriver(clusters.flink(), settings);
     }
 
-    JobID id() {
-        return job.getJobID();
+    /** Ends the job, applies the contracts of a folder, and starts it anew without any state of its stages. */
+    void startAnew(Path datasets) throws Exception {
+        driver.stop();
+        driver = submit(datasets);
     }
 
+    /** Only for a test that uses clusters. */
+    FlinkDriver flink() {
+        return (FlinkDriver) driver;
+    }
+
+    /** Only for a test that uses clusters. */
     RealHdfs hdfs() {
-        return hdfs;
+        return Objects.requireNonNull(clusters).hdfs();
+    }
+
+    Hdfs store() {
+        return store;
     }
 
     Path inbox() {
-        return folder.resolve("inbox");
+        return Path.of(settings.inbox());
     }
 
-    Path commands() {
-        return folder.resolve("commands");
+    /** Lets the job work until a condition holds. */
+    void runUntil(String what, Callable<Boolean> condition) throws Exception {
+        driver.runUntil(what, condition);
+    }
+
+    /** Sends a command without waiting for its result. */
+    void send(String id, String verb, Map<String, String> arguments) throws IOException {
+        driver.send(id, verb, arguments);
     }
 
     /** Puts a file into the inbox at once, as one that was renamed when it was whole. */
@@ -129,15 +146,16 @@ public final class RunningJob implements AutoCloseable {
         Path target = inbox().resolve(dataset).resolve(name);
         Files.createDirectories(target.getParent());
         Path part = target.resolveSibling("." + target.getFileName() + ".part");
-        Files.write(part, content);
+        // The file system's own clock lags by some milliseconds, in which an earlier version may have arrived.
+        Files.setLastModifiedTime(Files.write(part, content), FileTime.from(Instant.now()));
         Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Sends a command, perhaps again, and waits for its result. */
     CommandResult ask(String id, String verb, Map<String, String> arguments) throws Exception {
         int before = results(id).size();
-        CommandFiles.sendAgain(commands(), id, String.valueOf(before), verb, arguments);
-        await("the result of " + id, () -> results(id).size() > before);
+        send(id, verb, arguments);
+        runUntil("the result of " + id, () -> results(id).size() > before);
         return results(id).get(before);
     }
 
@@ -151,17 +169,17 @@ public final class RunningJob implements AutoCloseable {
     /** The ledger's entry of a generation, if there is one. */
     Optional<LedgerEntry> entry(String dataset, String name, int generation) throws IOException {
         FileRef file = new FileRef(dataset, FileRef.idOf(dataset, name), generation, name);
-        return ReadLedger.entry(hdfs, file);
+        return ReadLedger.entry(store, file);
     }
 
     /** Waits for the ledger's entry of a generation, and for its event. */
     LedgerEntry closed(String dataset, String name, int generation) throws Exception {
-        await(
+        runUntil(
                 "the ledger entry of " + dataset + "/" + name,
                 () -> entry(dataset, name, generation).isPresent());
         LedgerEntry entry = entry(dataset, name, generation).orElseThrow();
         EventType expected = entry.status() == Status.SEALED ? EventType.FILE_SEALED : EventType.FILE_FAILED;
-        await("its event", () -> event(entry.file(), expected).isPresent());
+        runUntil("its event", () -> event(entry.file(), expected).isPresent());
         return entry;
     }
 
@@ -176,11 +194,8 @@ public final class RunningJob implements AutoCloseable {
     String parquet(LedgerEntry entry, Part.Kind kind) throws IOException {
         List<String> copies = new ArrayList<>();
         for (Part part : entry.parts(kind)) {
-            Path copy = folder.resolve(part.path().replace('/', '_'));
-            hdfs.files()
-                    .copyToLocalFile(
-                            new org.apache.hadoop.fs.Path(hdfs.root() + "/" + part.path()),
-                            new org.apache.hadoop.fs.Path(copy.toUri()));
+            Path copy = inbox().resolveSibling(part.path().replace('/', '_'));
+            Files.write(copy, store.readExisting(part.path()));
             copies.add("'" + copy + "'");
         }
         return "read_parquet([" + String.join(",", copies) + "])";
@@ -188,7 +203,7 @@ public final class RunningJob implements AutoCloseable {
 
     /** DuckDB's answer, one text a row. */
     static List<String> query(String sql) throws SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
+        try (Connection connection = connect();
                 Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery(sql)) {
             List<String> rows = new ArrayList<>();
@@ -203,15 +218,22 @@ public final class RunningJob implements AutoCloseable {
         }
     }
 
+    /** All queries share one database, whose start costs more than they do. It caches no file, since tests overwrite them. */
+    private static synchronized Connection connect() throws SQLException {
+        if (duckDb == null) {
+            duckDb = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:;enable_external_file_cache=false");
+        }
+        return duckDb.duplicate();
+    }
+
     /** Waits until something holds; says what happened last if it doesn't. */
     public static void await(String what, Callable<Boolean> condition) throws Exception {
         Instant deadline = Instant.now().plus(DEADLINE);
         while (!condition.call()) {
-            Optional<StageEvent> last = CollectedEvents.all().stream().reduce((one, other) -> other);
             assertThat(Instant.now())
-                    .as("waiting for %s; last event %s", what, last)
+                    .as("waiting for %s; last event %s", what, CollectedEvents.last())
                     .isBefore(deadline);
-            LockSupport.parkNanos(50_000_000);
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
@@ -221,7 +243,6 @@ public final class RunningJob implements AutoCloseable {
      * @param below its place in the dataset's folder: empty, or ending with a slash
      */
     void dropAsOneUnit(String dataset, String below, Path prepared) throws IOException {
-        Hdfs store = Hdfs.connect(hdfs().root());
         String contract =
                 new JobContracts(() -> store).of(dataset).orElseThrow().sha256();
         Instant modified = Instant.now().truncatedTo(ChronoUnit.MILLIS);
@@ -246,7 +267,8 @@ public final class RunningJob implements AutoCloseable {
 
     @Override
     public void close() {
-        job.cancel().join();
-        hdfs.close();
+        driver.stop();
+        Commits.forget(store);
+        FileHistory.forget(store);
     }
 }

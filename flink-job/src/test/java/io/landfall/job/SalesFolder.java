@@ -64,7 +64,7 @@ final class SalesFolder {
     /** Takes properties such as {@code series: additions}. */
     SalesFolder(RunningJob job, String... properties) throws Exception {
         this.job = job;
-        this.hdfs = Hdfs.connect(job.hdfs().root());
+        this.hdfs = job.store();
         this.contract = Stream.of(properties)
                 .map(property -> "  - {property: landfall." + property.replaceFirst(":", ", value:") + "}\n")
                 .collect(Collectors.joining("", CONTRACT.formatted(dataset), ""));
@@ -84,7 +84,7 @@ final class SalesFolder {
             new ApplyContracts(hdfs, Clock.systemUTC())
                     .apply(List.of(new ContractReader.Document(dataset + ".odcs.yaml", document)), "test");
             ContractSet set = store.current().orElseThrow();
-            RunningJob.await(
+            job.runUntil(
                     "the contract",
                     () -> CollectedEvents.all().stream()
                             .anyMatch(event -> event.id().equals("datasets-" + set.number())
@@ -116,7 +116,7 @@ final class SalesFolder {
         int generation =
                 1 + newest(name).map(entry -> entry.file().generation()).orElse(0);
         action.call();
-        RunningJob.await(
+        job.runUntil(
                 "the entry of " + name,
                 () -> job.entry(dataset, name, generation).isPresent());
         awaitIdle();
@@ -128,7 +128,7 @@ final class SalesFolder {
     }
 
     void awaitIdle() throws Exception {
-        RunningJob.await("the ledger to follow", () -> {
+        job.runUntil("the ledger to follow", () -> {
             long number = Commits.of(hdfs).read(dataset, DatasetState::number);
             return hdfs.names(Layout.queue(dataset)).isEmpty()
                     && hdfs.names("history/" + dataset + "/unsettled").isEmpty()
@@ -202,7 +202,7 @@ final class SalesFolder {
         assertThat(total()).isEqualTo(total);
         assertThat(state().doubted()).isEmpty();
         Map<String, LedgerEntry> deciding = new HashMap<>();
-        ReadLedger.all(job.hdfs(), dataset).stream()
+        ReadLedger.all(job.store(), dataset).stream()
                 .filter(entry -> entry.status().decides())
                 .sorted(Comparator.comparing(entry -> entry.file().generation()))
                 .forEach(entry -> deciding.put(entry.file().name(), entry));

@@ -11,7 +11,6 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.reading.Question;
-import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,11 +22,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,9 +45,6 @@ class SeriesChecksTest {
             customProperties: [%s]
             """;
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
     static Path folder;
 
@@ -69,7 +63,7 @@ class SeriesChecksTest {
                             dataset,
                             dataset.endsWith("-old") ? "" : "{property: landfall.series, value: " + series + "}"));
         }
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 1 << 20);
+        job = RunningJob.direct(folder, datasets, Duration.ofMillis(200), 1 << 20);
     }
 
     @AfterAll
@@ -157,8 +151,7 @@ class SeriesChecksTest {
     }
 
     private static long rows(String dataset) throws IOException {
-        DatasetState state =
-                History.read(Hdfs.connect(job.hdfs().root()), dataset).state();
+        DatasetState state = History.read(job.store(), dataset).state();
         return state.counting().stream().mapToLong(state::rows).sum();
     }
 

@@ -2,9 +2,6 @@ package io.landfall.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.event.EventData.CommandResult;
-import io.landfall.contract.event.EventType;
-import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -15,20 +12,11 @@ import io.landfall.contract.ledger.RowCounts;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.preview.StoredFiles;
 import io.landfall.job.MadeFiles.Made;
-import io.landfall.job.arrival.InboxSource;
-import io.landfall.job.config.JobContracts;
-import io.landfall.job.config.JobSettings;
-import io.landfall.job.parsing.RawSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,71 +33,38 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.flink.api.common.JobStatus;
-import org.apache.flink.configuration.Configuration;
-import org.apache.flink.configuration.RestartStrategyOptions;
-import org.apache.flink.core.execution.JobClient;
-import org.apache.flink.runtime.testutils.MiniClusterResourceConfiguration;
-import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.apache.hadoop.fs.FileStatus;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many small files at once, in the whole graph on a real HDFS: one unit of work, and each file judged for itself. */
+@Tag("heavy")
 class SmallFilesTest {
     private static final Duration DEADLINE = Duration.ofMinutes(5);
-
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = new MiniClusterExtension(new MiniClusterResourceConfiguration.Builder()
-            .setNumberTaskManagers(1)
-            .setNumberSlotsPerTaskManager(2)
-            .build());
 
     @TempDir
     static Path folder;
 
     private static RealHdfs hdfs;
-    private static JobClient job;
+    private static RunningJob job;
 
     @BeforeAll
     static void startsTheJob() throws Exception {
         System.out.println("seed " + MadeFiles.SEED);
-        hdfs = RealHdfs.start(folder.resolve("hdfs"));
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         for (String dataset : List.of("many", "again", "cut", "lost", "gone")) {
             Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), contract(dataset));
         }
-        job = start();
-    }
-
-    private static JobClient start() throws Exception {
-        Path inbox = Files.createDirectories(folder.resolve("inbox"));
-        JobContracts contracts = AppliedContracts.of(hdfs, folder.resolve("datasets"));
-        JobSettings settings =
-                new JobSettings(hdfs.root(), inbox.toString(), Duration.ofMillis(200), Duration.ofMillis(500), 1 << 20);
-        Configuration configuration = LandfallJob.configuration(settings, Duration.ofSeconds(1));
-        configuration.set(RestartStrategyOptions.RESTART_STRATEGY, "none");
-        StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(configuration);
-        env.setParallelism(2);
-        Pipeline.define(
-                env,
-                settings,
-                contracts,
-                new Pipeline.Ends(
-                        new InboxSource(settings, contracts),
-                        new RawSource(settings),
-                        CommandFiles.watching(Files.createDirectories(folder.resolve("commands"))),
-                        new CollectedEvents()));
-        return env.executeAsync("small-files-test");
+        job = RunningJob.on(SharedFlink.cluster(), folder, datasets, Duration.ofMillis(500), 1 << 20);
+        hdfs = job.hdfs();
     }
 
     @AfterAll
     static void stopsTheJob() throws Exception {
-        job.cancel().get();
-        hdfs.close();
+        job.close();
     }
 
     private static String contract(String dataset) {
@@ -229,7 +184,7 @@ class SmallFilesTest {
         awaitEntry("lost", "f-0003.csv", 3);
         assertThat(entry("lost", "f-0003.csv", 3).rows())
                 .isEqualTo(entry("lost", "f-0003.csv", 1).rows());
-        assertThat(job.getJobStatus().get()).isEqualTo(JobStatus.RUNNING);
+        assertThat(job.flink().status()).isEqualTo(JobStatus.RUNNING);
     }
 
     @Test
@@ -239,7 +194,7 @@ class SmallFilesTest {
             Map<String, Made> files = MadeFiles.files(10, missing);
             drop("gone", files);
             org.apache.hadoop.fs.Path raw = new org.apache.hadoop.fs.Path(hdfs.root() + "/raw/gone");
-            await("the landing", () -> landed("gone", files));
+            job.runUntil("the landing", () -> landed("gone", files));
             for (FileStatus day : hdfs.files().listStatus(raw)) {
                 for (FileStatus unit : hdfs.files().listStatus(day.getPath())) {
                     for (FileStatus kept : hdfs.files().listStatus(unit.getPath())) {
@@ -257,7 +212,7 @@ class SmallFilesTest {
                         .isEqualTo("missing-on-hdfs");
             }
         }
-        assertThat(job.getJobStatus().get()).isEqualTo(JobStatus.RUNNING);
+        assertThat(job.flink().status()).isEqualTo(JobStatus.RUNNING);
     }
 
     private static boolean landed(String dataset, Map<String, Made> files) {
@@ -271,9 +226,8 @@ class SmallFilesTest {
         Map<String, Made> files = MadeFiles.files(400, "d");
         drop("cut", files);
         org.apache.hadoop.fs.Path open = new org.apache.hadoop.fs.Path(hdfs.root() + "/" + Layout.queueOfMany("cut"));
-        await("a claim", () -> hdfs.files().exists(open) && !queued(open).isEmpty());
-        job.cancel().get();
-        job = start();
+        job.runUntil("a claim", () -> hdfs.files().exists(open) && !queued(open).isEmpty());
+        job.startAnew(folder.resolve("datasets"));
         awaitEntries("cut", files);
         check("cut", files);
         awaitEvents("cut", files);
@@ -322,7 +276,7 @@ class SmallFilesTest {
     /** The same, as DuckDB counts it in the parts, by the ledger; newer entries count in place of theirs. */
     private static Set<String> counted(String dataset, List<LedgerEntry> newer) throws Exception {
         Map<String, LedgerEntry> entries = new LinkedHashMap<>();
-        ReadLedger.all(hdfs, dataset).stream()
+        ReadLedger.all(job.store(), dataset).stream()
                 .filter(entry -> entry.file().generation() == 1)
                 .forEach(entry -> entries.put(entry.file().fileId(), entry));
         newer.forEach(entry -> entries.put(entry.file().fileId(), entry));
@@ -347,7 +301,7 @@ class SmallFilesTest {
                 FROM counts LEFT JOIN good USING (key) LEFT JOIN bad USING (key)
                 WHERE good.n IS NOT NULL OR bad.n IS NOT NULL
                 """.formatted(String.join(",", counts), parquet(curated), parquet(quarantine));
-        return new TreeSet<>(query(sql));
+        return new TreeSet<>(RunningJob.query(sql));
     }
 
     private static String parquet(Set<String> parts) throws IOException {
@@ -361,24 +315,9 @@ class SmallFilesTest {
     private static Path copy(String below) throws IOException {
         Path copy = folder.resolve(below.replace('/', '_'));
         if (!Files.exists(copy)) {
-            hdfs.files()
-                    .copyToLocalFile(
-                            new org.apache.hadoop.fs.Path(hdfs.root() + "/" + below),
-                            new org.apache.hadoop.fs.Path(copy.toUri()));
+            Files.write(copy, job.store().readExisting(below));
         }
         return copy;
-    }
-
-    private static List<String> query(String sql) throws SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
-                Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(sql)) {
-            List<String> rows = new ArrayList<>();
-            while (result.next()) {
-                rows.add(result.getString(1));
-            }
-            return rows;
-        }
     }
 
     private static String run(String... command) throws Exception {
@@ -404,23 +343,26 @@ class SmallFilesTest {
     }
 
     private static LedgerEntry entry(String dataset, String name, int generation) throws IOException {
-        return ReadLedger.entry(hdfs, ref(dataset, name, generation)).orElseThrow();
+        return ReadLedger.entry(job.store(), ref(dataset, name, generation)).orElseThrow();
     }
 
     private static void awaitEntries(String dataset, Map<String, Made> files) throws Exception {
-        await(
+        job.runUntil(
                 "the entries of " + dataset,
                 () -> firstGenerations(dataset).keySet().containsAll(files.keySet()));
     }
 
     private static Map<String, LedgerEntry> firstGenerations(String dataset) throws IOException {
-        return ReadLedger.all(hdfs, dataset).stream()
+        return ReadLedger.all(job.store(), dataset).stream()
                 .filter(entry -> entry.file().generation() == 1)
                 .collect(Collectors.toMap(entry -> entry.file().name(), entry -> entry));
     }
 
     private static void awaitEntry(String dataset, String name, int generation) throws Exception {
-        await(name, () -> ReadLedger.entry(hdfs, ref(dataset, name, generation)).isPresent());
+        job.runUntil(
+                name,
+                () -> ReadLedger.entry(job.store(), ref(dataset, name, generation))
+                        .isPresent());
     }
 
     /** Each file was reported as arrived, and at its end by the one event of its status, and by no other. */
@@ -455,30 +397,13 @@ class SmallFilesTest {
     }
 
     private static String answer(String id, String verb, Map<String, String> arguments) throws Exception {
-        CommandFiles.send(folder.resolve("commands"), id, verb, arguments);
-        await("the answer to " + id, () -> result(id).isPresent());
-        return ((CommandResult) result(id).orElseThrow().data()).message();
-    }
-
-    private static Optional<StageEvent> result(String id) {
-        return CollectedEvents.all().stream()
-                .filter(event ->
-                        event.type() == EventType.COMMAND_RESULT && event.id().startsWith(id))
-                .findFirst();
+        return job.ask(id, verb, arguments).message();
     }
 
     private static void awaitNone(String what, Callable<Set<String>> rest) throws Exception {
         Instant deadline = Instant.now().plus(DEADLINE);
         for (Set<String> names = rest.call(); !names.isEmpty(); names = rest.call()) {
             assertThat(Instant.now()).as("%s: %s", what, names).isBefore(deadline);
-            LockSupport.parkNanos(50_000_000);
-        }
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        Instant deadline = Instant.now().plus(DEADLINE);
-        while (!condition.call()) {
-            assertThat(Instant.now()).as("waiting for %s", what).isBefore(deadline);
             LockSupport.parkNanos(50_000_000);
         }
     }

@@ -30,31 +30,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SQL beside a contract: what it stores, rejects and refuses, on the way that every file takes. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SqlOverFilesTest {
     private static final int ROWS = 4_000;
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
+    private RunningJob job;
 
-    @BeforeAll
-    static void startsTheJob() throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve("wells.odcs.yaml"), """
                 apiVersion: v3.1.0
@@ -131,7 +124,7 @@ class SqlOverFilesTest {
         writeWithFormula(datasets, "tariffs", "LEN([code])");
         writeWithFormula(datasets, "trips", "LOOKUP([code], [tariffs]![code], [tariffs]![fee])");
         writeWithFormula(datasets, "endless", "levenshtein(repeat([code], 2000000), repeat(\"x\", 2000000))");
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(300), 16 << 10);
+        job = RunningJob.start(test, folder, datasets, Duration.ofMillis(300), 16 << 10);
     }
 
     private static void writePumps(Path datasets) throws Exception {
@@ -160,8 +153,8 @@ class SqlOverFilesTest {
                 """.formatted(dataset, formula));
     }
 
-    @AfterAll
-    static void stopsTheJob() throws Exception {
+    @AfterEach
+    void stopsTheJob() throws Exception {
         job.close();
     }
 
@@ -283,7 +276,7 @@ class SqlOverFilesTest {
         seal("trips", "early.csv", "code\ntram\n");
         seal("tariffs", "second.csv", "code\ntram\n");
         LedgerEntry late = seal("trips", "late.csv", "code\nbus\n");
-        Hdfs hdfs = Hdfs.connect(job.hdfs().root());
+        Hdfs hdfs = job.store();
         DatasetContract trips = new ContractStore(hdfs).contract("trips", late.contractSha256());
         CountedFiles files = CountedFiles.of(History.read(hdfs, "trips").state());
         OlderContracts older = new OlderContracts();
@@ -305,9 +298,8 @@ class SqlOverFilesTest {
                 .containsExactly("4");
     }
 
-    /** It comes last, since its formula takes a core until the job ends. */
     @Test
-    @Order(Integer.MAX_VALUE)
+    @Tag("heavy")
     void anEndlessFormulaStopsNoOtherDataset() throws Exception {
         for (String code : List.of("a", "b", "c")) {
             job.drop("endless", code + ".csv", ("code\n" + code + "\n").getBytes(StandardCharsets.UTF_8));
@@ -318,7 +310,7 @@ class SqlOverFilesTest {
         assertThat(job.entry("endless", "a.csv", 1)).isEmpty();
     }
 
-    private static LedgerEntry seal(String dataset, String name, String text) throws Exception {
+    private LedgerEntry seal(String dataset, String name, String text) throws Exception {
         job.drop(dataset, name, text.getBytes(StandardCharsets.UTF_8));
         return job.closed(dataset, name, 1);
     }
@@ -366,17 +358,8 @@ class SqlOverFilesTest {
                 .isEqualTo("the checks of its contract refuse it: total: 200 is not < 100");
     }
 
-    private static CommandResult ask(String id, String verb) throws Exception {
+    private CommandResult ask(String id, String verb) throws Exception {
         Map<String, String> file = Map.of("dataset", "wells", "fileId", FileRef.idOf("wells", "may.csv"));
-        CommandFiles.send(job.commands(), id, verb, file);
-        RunningJob.await("the answer to " + id, () -> !answers(id).isEmpty());
-        return answers(id).get(0);
-    }
-
-    private static List<CommandResult> answers(String id) {
-        return CollectedEvents.all().stream()
-                .filter(event -> event.id().equals(id + "-result"))
-                .map(event -> (CommandResult) event.data())
-                .toList();
+        return job.ask(id, verb, file);
     }
 }

@@ -12,14 +12,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.runtime.minicluster.MiniCluster;
 import org.apache.flink.runtime.testutils.InMemoryReporter;
 import org.apache.flink.runtime.testutils.MiniClusterResourceConfiguration;
+import org.apache.flink.test.junit5.InjectMiniCluster;
 import org.apache.flink.test.junit5.MiniClusterExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The work for one dataset spreads over two TaskManagers with one slot each. */
+@Tag("heavy")
 class TwoTaskManagersTest {
     private static final InMemoryReporter METRICS = InMemoryReporter.create();
 
@@ -46,10 +50,11 @@ class TwoTaskManagersTest {
             """;
 
     @Test
-    void bothReadRangesOfOneFileAndLandAndSealUnitsOfOneDataset(@TempDir Path folder) throws Exception {
+    void bothReadRangesOfOneFileAndLandAndSealUnitsOfOneDataset(
+            @InjectMiniCluster MiniCluster flink, @TempDir Path folder) throws Exception {
         Path datasets = Files.createDirectory(folder.resolve("datasets"));
         Files.writeString(datasets.resolve("crates.odcs.yaml"), CONTRACT);
-        try (RunningJob job = RunningJob.start(folder, datasets, Duration.ofMillis(100), 2_048)) {
+        try (RunningJob job = RunningJob.on(flink, folder, datasets, Duration.ofMillis(100), 2_048)) {
             job.drop("crates", "long.csv", text(rows(1, 3_000, 1) + rows(1, 40, 2)));
             LedgerEntry entry = job.closed("crates", "long.csv", 1);
 
@@ -70,7 +75,7 @@ class TwoTaskManagersTest {
 
     /** The ids of the TaskManagers on which an operator has had input. */
     private static List<String> workingOn(RunningJob job, String operator) {
-        return METRICS.findOperatorMetricGroups(job.id(), operator).stream()
+        return METRICS.findOperatorMetricGroups(job.flink().id(), operator).stream()
                 .filter(group ->
                         group.getIOMetricGroup().getNumRecordsInCounter().getCount() > 0)
                 .map(group -> group.getAllVariables().getOrDefault("<tm_id>", ""))

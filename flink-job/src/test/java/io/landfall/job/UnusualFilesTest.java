@@ -19,12 +19,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that look unusual, through the whole job. */
@@ -46,17 +45,14 @@ class UnusualFilesTest {
               - {property: landfall.unusual, value: %s}
             """;
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
-    private static Hdfs hdfs;
+    private RunningJob job;
+    private Hdfs hdfs;
 
-    @BeforeAll
-    static void startsTheJob() throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         for (String dataset :
                 List.of("warn", "warn-ended", "warn-many", "warn-replay", "warn-long", "warn-old", "hold", "ignore")) {
@@ -64,17 +60,12 @@ class UnusualFilesTest {
                     datasets.resolve(dataset + ".odcs.yaml"),
                     CONTRACT.formatted(dataset, dataset.replaceAll("-.*", "")));
         }
-        Path many = Files.createDirectories(folder.resolve("prepared"));
-        for (int file = 10; file < 20; file++) {
-            Files.write(many.resolve(file + ".csv"), content("f" + file, 20, file == 15 || file == 16 ? 500 : 5));
-        }
-        job = RunningJob.start(folder, datasets, SETTLE, RANGE_BYTES);
-        job.dropAsOneUnit("warn-many", "", many);
-        hdfs = Hdfs.connect(job.hdfs().root());
+        job = RunningJob.start(test, folder, datasets, SETTLE, RANGE_BYTES);
+        hdfs = job.store();
     }
 
-    @AfterAll
-    static void stopsTheJob() {
+    @AfterEach
+    void stopsTheJob() {
         job.close();
     }
 
@@ -124,6 +115,12 @@ class UnusualFilesTest {
 
     @Test
     void comparesFilesThatArriveTogetherAndConfirmsAll() throws Exception {
+        Path many = Files.createDirectories(folder.resolve("prepared"));
+        for (int file = 10; file < 20; file++) {
+            Files.write(many.resolve(file + ".csv"), content("f" + file, 20, file == 15 || file == 16 ? 500 : 5));
+        }
+        job.dropAsOneUnit("warn-many", "", many);
+
         LedgerEntry last = job.closed("warn-many", "19.csv", 1);
         assertThat(last.unit()).startsWith("u");
         List<LedgerEntry> unusual = hdfs.ledger().unusual("warn-many");
@@ -168,13 +165,14 @@ class UnusualFilesTest {
     }
 
     @Test
+    @Tag("heavy")
     void aReplayFindsTheSameAlthoughTheEarlierFileIsGone() throws Exception {
         LedgerEntry usual = drop("warn-replay", "a", 5);
         LedgerEntry wrong = drop("warn-replay", "b", 500);
         send("withdraw", usual, Map.of("reason", "a test"));
 
         hdfs.delete(wrong.path());
-        job.startAnew(folder.resolve("datasets"), SETTLE, RANGE_BYTES);
+        job.startAnew(folder.resolve("datasets"));
 
         assertThat(Unusual.of(wrong)).hasSize(1);
         assertThat(job.closed("warn-replay", "b.csv", 1))
@@ -192,7 +190,7 @@ class UnusualFilesTest {
                 "file":%s,"modified":"2026-01-05T09:00:00Z","rows":{"quarantined":0,"read":40,"skipped":0,"stored":40}}]}
                 """.formatted(Json.text(usual.file()))
                 .getBytes(StandardCharsets.UTF_8));
-        job.startAnew(folder.resolve("datasets"), SETTLE, RANGE_BYTES);
+        job.startAnew(folder.resolve("datasets"));
 
         assertThat(drop("warn-old", "b", 1).notes())
                 .containsExactly("'Цена' is about 1/1,000 of what it was in the last file");
@@ -216,11 +214,11 @@ class UnusualFilesTest {
         return ("batch,Цена\n" + (batch + "," + price + "\n").repeat(rows)).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static LedgerEntry drop(String dataset, String name, int price) throws Exception {
+    private LedgerEntry drop(String dataset, String name, int price) throws Exception {
         return drop(dataset, name, 4_000, price);
     }
 
-    private static LedgerEntry drop(String dataset, String name, int rows, int price) throws Exception {
+    private LedgerEntry drop(String dataset, String name, int rows, int price) throws Exception {
         job.drop(dataset, name + ".csv", content(name, rows, price));
         return job.closed(dataset, name + ".csv", 1);
     }
@@ -232,19 +230,19 @@ class UnusualFilesTest {
                 .unusual();
     }
 
-    private static CommandResult send(String verb, LedgerEntry entry, Map<String, String> more) throws Exception {
+    private CommandResult send(String verb, LedgerEntry entry, Map<String, String> more) throws Exception {
         Map<String, String> arguments = new TreeMap<>(more);
         arguments.putAll(
                 Map.of("dataset", entry.file().dataset(), "fileId", entry.file().fileId()));
         return job.ask(verb + "-" + entry.file().key(), verb, arguments);
     }
 
-    private static LedgerEntry after(String verb, LedgerEntry entry) throws Exception {
+    private LedgerEntry after(String verb, LedgerEntry entry) throws Exception {
         assertThat(send(verb, entry, Map.of()).outcome()).isEqualTo(Outcome.DONE);
         return next(entry);
     }
 
-    private static LedgerEntry next(LedgerEntry entry) throws Exception {
+    private LedgerEntry next(LedgerEntry entry) throws Exception {
         return job.closed(
                 entry.file().dataset(), entry.file().name(), entry.file().generation() + 1);
     }

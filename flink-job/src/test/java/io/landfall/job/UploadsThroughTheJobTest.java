@@ -20,12 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** 200 uploads that are slow, cut, overwritten or renamed midway, through the whole graph, in real time. */
@@ -34,9 +32,6 @@ class UploadsThroughTheJobTest {
     private static final long SEED = 20261121;
     private static final long SETTLE_MILLIS = 1_000;
     private static final Duration DEADLINE = Duration.ofMinutes(5);
-
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
 
     @TempDir
     static Path folder;
@@ -49,7 +44,7 @@ class UploadsThroughTheJobTest {
 
     @BeforeAll
     static void startsTheJob() throws Exception {
-        job = RunningJob.start(folder, contracts(), Duration.ofMillis(SETTLE_MILLIS), 4 << 10);
+        job = RunningJob.on(SharedFlink.cluster(), folder, contracts(), Duration.ofMillis(SETTLE_MILLIS), 4 << 10);
         inbox = job.inbox();
     }
 
@@ -157,6 +152,6 @@ class UploadsThroughTheJobTest {
     }
 
     private static List<LedgerEntry> entries(String dataset) throws IOException {
-        return ReadLedger.all(job.hdfs(), dataset);
+        return ReadLedger.all(job.store(), dataset);
     }
 }

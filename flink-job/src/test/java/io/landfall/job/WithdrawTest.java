@@ -11,10 +11,8 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
-import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.apache.hadoop.fs.LocatedFileStatus;
 import org.apache.hadoop.fs.RemoteIterator;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that should not have come: their rows stop counting at once, and later nothing of them is left. */
@@ -37,23 +35,20 @@ class WithdrawTest {
     private static final Duration SETTLE = Duration.ofMillis(300);
     private static final long RANGE_BYTES = 1 << 20;
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
-    static Path folder;
+    Path folder;
 
-    private static RunningJob job;
+    private RunningJob job;
 
-    @BeforeAll
-    static void startsTheJob() throws Exception {
+    @BeforeEach
+    void startsTheJob(TestInfo test) throws Exception {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         Files.writeString(datasets.resolve("patients.odcs.yaml"), contract("patients", ""));
         String companions = "{property: landfall.companions,"
                 + " value: {files: [{name: ward, suffix: .yaml, parameters: [{key: doctor}]}]}}";
         Files.writeString(datasets.resolve("wards.odcs.yaml"), contract("wards", companions));
         Files.writeString(datasets.resolve("visits.odcs.yaml"), contract("visits", companions));
-        job = RunningJob.start(folder, datasets, SETTLE, RANGE_BYTES);
+        job = RunningJob.start(test, folder, datasets, SETTLE, RANGE_BYTES);
         Path prepared = Files.createDirectories(folder.resolve("prepared"));
         Files.writeString(prepared.resolve("monday.csv"), "name,age\nZhavoronkova,41\nQuillfeather,-2\n");
         Files.writeString(prepared.resolve("tuesday.csv"), "name,age\nOstrogradsky,63\nBrambleworth,x\n");
@@ -78,8 +73,8 @@ class WithdrawTest {
                 """.formatted(dataset, property);
     }
 
-    @AfterAll
-    static void stopsTheJob() throws Exception {
+    @AfterEach
+    void stopsTheJob() throws Exception {
         job.close();
     }
 
@@ -97,10 +92,11 @@ class WithdrawTest {
         LedgerEntry corrected = job.closed("visits", windows + ".csv", 3);
         assertThat(RunningJob.query("SELECT sum(age) FROM " + job.parquet(corrected, Part.Kind.CURATED)))
                 .containsExactly("5");
-        assertThat(Hdfs.connect(job.hdfs().root()).ledger().counting("visits")).hasSize(1);
+        assertThat(job.store().ledger().counting("visits")).hasSize(1);
     }
 
     @Test
+    @Tag("heavy")
     void leavesNothingOfAWithdrawnFileAndAllOfTheOthers() throws Exception {
         LedgerEntry monday = job.closed("patients", "monday.csv", 1);
         assertThat(monday.unit()).as("sealed with others").startsWith("u");
@@ -127,7 +123,7 @@ class WithdrawTest {
         assertThat(mark.status()).isEqualTo(Status.WITHDRAWN);
         assertThat(mark.supersedes()).contains(2);
         assertThat(counting()).contains("tuesday.csv", "friday.csv").doesNotContain("monday.csv");
-        assertThat(Hdfs.connect(job.hdfs().root()).ledger().counting("wards")).isEmpty();
+        assertThat(job.store().ledger().counting("wards")).isEmpty();
         FileWithdrawn event = (FileWithdrawn) RunningJob.event(mark.file(), EventType.FILE_WITHDRAWN)
                 .orElseThrow()
                 .data();
@@ -157,7 +153,7 @@ class WithdrawTest {
         assertThat(job.closed("patients", "tuesday.csv", 2).rows()).isEqualTo(tuesday.rows());
 
         // The files still lie in the inbox. They are known, also to a job that starts without any state.
-        job.startAnew(folder.resolve("datasets"), SETTLE, RANGE_BYTES);
+        job.startAnew(folder.resolve("datasets"));
         job.drop("patients", "later.csv", bytes("name,age\nLater,1\n"));
         job.closed("patients", "later.csv", 1);
         assertThat(job.entry("wards", "alone.csv", 4)).isEmpty();
@@ -183,7 +179,7 @@ class WithdrawTest {
         return name.equals("alone.csv") ? "wards" : "patients";
     }
 
-    private static CommandResult withdraw(String id, String name) throws Exception {
+    private CommandResult withdraw(String id, String name) throws Exception {
         return ask(
                 id,
                 "withdraw",
@@ -200,44 +196,29 @@ class WithdrawTest {
         return Map.of("dataset", dataset(name), "fileId", FileRef.idOf(dataset(name), name));
     }
 
-    private static CommandResult ask(String id, String verb, Map<String, String> arguments) throws Exception {
-        CommandFiles.send(job.commands(), id, verb, arguments);
-        RunningJob.await("the answer to " + id, () -> !answers(id).isEmpty());
-        return answers(id).get(0);
+    private CommandResult ask(String id, String verb, Map<String, String> arguments) throws Exception {
+        return job.ask(id, verb, arguments);
     }
 
-    private static List<CommandResult> answers(String id) {
-        return CollectedEvents.all().stream()
-                .filter(event -> event.id().equals(id + "-result"))
-                .map(event -> (CommandResult) event.data())
-                .toList();
-    }
-
-    private static LedgerEntry entry(String name, int generation) throws IOException {
+    private LedgerEntry entry(String name, int generation) throws IOException {
         return job.entry(dataset(name), name, generation).orElseThrow();
     }
 
-    private static List<String> counting() throws IOException {
-        return Hdfs.connect(job.hdfs().root()).ledger().counting("patients").stream()
+    private List<String> counting() throws IOException {
+        return job.store().ledger().counting("patients").stream()
                 .map(entry -> entry.file().name())
                 .toList();
     }
 
     /** As if the file had been withdrawn long ago. */
-    private static void age(String name, int generation) throws IOException {
-        org.apache.hadoop.fs.Path record = new org.apache.hadoop.fs.Path(job.hdfs()
-                        .root() + "/" + Layout.withdrawn(entry(name, generation).file()));
-        String json;
-        try (InputStream in = job.hdfs().files().open(record)) {
-            json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        try (OutputStream out = job.hdfs().files().create(record, true)) {
-            out.write(bytes(json.replaceFirst("\"at\":\"\\d{4}", "\"at\":\"2020")));
-        }
+    private void age(String name, int generation) throws IOException {
+        String record = Layout.withdrawn(entry(name, generation).file());
+        String json = new String(job.store().readExisting(record), StandardCharsets.UTF_8);
+        job.store().write(record, bytes(json.replaceFirst("\"at\":\"\\d{4}", "\"at\":\"2020")));
     }
 
     /** Which texts stand anywhere on HDFS. */
-    private static Set<String> found(Set<String> texts) throws IOException {
+    private Set<String> found(Set<String> texts) throws IOException {
         Set<String> found = new TreeSet<>();
         RemoteIterator<LocatedFileStatus> files =
                 job.hdfs().files().listFiles(job.hdfs().snapshot(), true);

@@ -25,7 +25,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.apache.poi.ss.usermodel.FormulaError;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
@@ -33,10 +32,9 @@ import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Workbooks in the whole graph: their rejected rows, the same rows in two formats, and files that no pattern matches. */
+/** Workbooks in the whole job: their rejected rows, the same rows in two formats, and files that no pattern matches. */
 class WorkbooksTest {
     private static final String HEADER = "shop,amount\n";
     private static final String CONTRACT = """
@@ -56,9 +54,6 @@ class WorkbooksTest {
     private static final String FROM_SHEET = ", customProperties: [{property: landfall.fromSheet, value: true}]";
     private static final String ASK = property("reading", "ask") + property("filePattern", "'**'");
 
-    @RegisterExtension
-    static final MiniClusterExtension FLINK = RunningJob.cluster();
-
     @TempDir
     static Path folder;
 
@@ -74,8 +69,8 @@ class WorkbooksTest {
         contract("cross", "", ASK + property("unpivot", "{period: month, value: amount}"));
         contract("narrow", "", property("format", "csv"));
         contract("exact", "", property("reading", "strict"));
-        job = RunningJob.start(folder, datasets, Duration.ofMillis(200), 16 << 10);
-        hdfs = Hdfs.connect(job.hdfs().root());
+        job = RunningJob.direct(folder, datasets, Duration.ofMillis(200), 16 << 10);
+        hdfs = job.store();
     }
 
     @AfterAll

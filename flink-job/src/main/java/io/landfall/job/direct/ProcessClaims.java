@@ -112,7 +112,7 @@ final class ProcessClaims implements AutoCloseable {
     }
 
     /** A unit in the queue, with the first of its files. */
-    private record Landed(QueuedUnit queued, int generation, Instant modified, String name, long bytes) {}
+    record Landed(QueuedUnit queued, int generation, Instant modified, String name, long bytes) {}
 
     private List<Claim> storeAndSeal() throws IOException, InterruptedException {
         Queue<List<Future<StoreSplit.Stored>>> units = new ArrayDeque<>();
@@ -134,7 +134,7 @@ final class ProcessClaims implements AutoCloseable {
         return following;
     }
 
-    private List<Landed> queue() throws IOException {
+    List<Landed> queue() throws IOException {
         List<Landed> units = new ArrayList<>();
         for (QueuedUnit unit : new LandedFiles(settings).units()) {
             List<LandedFile> files = RecentManifests.read(hdfs, unit.manifest()).files();
@@ -153,7 +153,7 @@ final class ProcessClaims implements AutoCloseable {
         return units;
     }
 
-    private StoreSplit.Stored store(Landed unit, int index) throws IOException {
+    StoreSplit.Stored store(Landed unit, int index) throws IOException {
         StoreSplit task = idle.poll();
         task = task == null ? new StoreSplit(settings, hdfs) : task;
         try {
@@ -164,7 +164,7 @@ final class ProcessClaims implements AutoCloseable {
         }
     }
 
-    private Claims seal(List<SplitDone> splits) throws IOException, InterruptedException {
+    Claims seal(List<SplitDone> splits) throws IOException, InterruptedException {
         for (SplitDone split : splits) {
             if (split.failure().isPresent()) {
                 return sealing.fail(split.unit(), split.failure().get());

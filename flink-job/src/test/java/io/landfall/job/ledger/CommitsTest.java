@@ -29,6 +29,7 @@ import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Step;
 import io.landfall.job.RealHdfs;
+import io.landfall.job.RunningJob;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.generation.FileHistory;
 import io.landfall.job.landing.generation.ReprocessFile;
@@ -44,11 +45,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,23 +58,14 @@ class CommitsTest {
     private static final String ROWS = "1,10\n2,10\n3,10";
     private static final String EDITED = "1,10\n2,10\n3,15";
 
-    private static RealHdfs cluster;
     private StoredSales sales;
     private Hdfs hdfs;
 
-    @BeforeAll
-    static void startsHdfs(@TempDir Path folder) throws IOException {
-        cluster = RealHdfs.start(folder);
-    }
-
-    @AfterAll
-    static void stopsHdfs() {
-        cluster.close();
-    }
-
     @BeforeEach
-    void makesARoot(@TempDir Path folder) throws IOException {
-        sales = new StoredSales(cluster.root(), folder);
+    void makesARoot(TestInfo test, @TempDir Path folder) throws IOException {
+        sales = RunningJob.usesClusters(test)
+                ? new StoredSales(RealHdfs.shared().root(), folder)
+                : StoredSales.local(folder, "");
         hdfs = sales.hdfs;
     }
 
@@ -198,6 +189,7 @@ class CommitsTest {
     }
 
     @Test
+    @Tag("heavy")
     void ofTwoProcessesWithTheSameKeysOnlyOneStoresEach() throws Exception {
         List<FutureTask<Commits>> writers = new ArrayList<>();
         for (int writer = 0; writer < 2; writer++) {
@@ -335,7 +327,8 @@ class CommitsTest {
     @Test
     @Tag("long")
     void sealsIntoAHundredThousandFilesAtMostTwiceAsSlowlyAsIntoAHundred(@TempDir Path folder) throws Exception {
-        List<StoredSales> both = List.of(sales, new StoredSales(cluster.root(), folder));
+        List<StoredSales> both =
+                List.of(sales, new StoredSales(RealHdfs.shared().root(), folder));
         List<Commits> processes = both.stream().map(StoredSales::process).toList();
         processes.get(0).seal(sales.many(0, 100));
         for (int unit = 0; unit < 50; unit++) {
