@@ -30,6 +30,7 @@ class ManyKeysTest {
             """;
 
     @Test
+    @Tag("heavy")
     void sealsTheFirstRowOfEachKeyOfAFileWithTwoSplits(@TempDir Path folder, @TempDir Path scratch) throws Exception {
         String contract =
                 CONTRACT.replace(", transformLogic: turn * 2", "") + "      - {name: note, logicalType: string}\n";
@@ -49,6 +50,7 @@ class ManyKeysTest {
     }
 
     @Test
+    @Tag("heavy")
     void rejectsTheKeysThatATableInAnotherSplitHas(@TempDir Path folder, @TempDir Path scratch) throws Exception {
         String contract =
                 CONTRACT.replace(", transformLogic: turn * 2", "") + "      - {name: note, logicalType: string}\n";

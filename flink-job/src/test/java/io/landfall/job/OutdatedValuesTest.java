@@ -48,7 +48,7 @@ class OutdatedValuesTest {
             throws IOException {
         DatasetContract before = read(CONTRACT);
         DatasetContract today = read(CONTRACT.replace(from, to));
-        Hdfs hdfs = Hdfs.connect(folder.toUri().toString());
+        Hdfs hdfs = Hdfs.connect(Hdfs.scratchRoot(folder));
         hdfs.write(Layout.contract("rig", before.sha256()), CONTRACT.getBytes(StandardCharsets.UTF_8));
         FileRef file = new FileRef("rig", FileRef.idOf("rig", "a.csv"), 1, "a.csv");
         Version run = Version.of(

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,9 +41,19 @@ class FaultyUploadsTest {
     /** A step at its time. */
     private record Timed(long atMillis, Upload upload, Step step) {}
 
+    @Test
+    void noPartOfAFileIsTakenForTheWhole() throws IOException {
+        checkUploads(1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 20260101, 777})
-    void noPartOfAFileIsTakenForTheWhole(long seed) throws IOException {
+    @ValueSource(longs = {20260101, 777})
+    @Tag("heavy")
+    void noPartIsTakenInFurtherPlans(long seed) throws IOException {
+        checkUploads(seed);
+    }
+
+    private void checkUploads(long seed) throws IOException {
         List<Upload> uploads = FaultyUploads.plan(seed, 200, SETTLE_MILLIS);
         InboxWatchDriver watched = watch();
         int reported = 0;

@@ -39,7 +39,7 @@ class FolderProposalsTest {
     @BeforeEach
     void hasAnEmptyInbox(@TempDir Path folder) throws IOException {
         inbox = Files.createDirectory(folder.resolve("inbox"));
-        Hdfs store = Hdfs.connect(folder.resolve("warehouse").toUri().toString());
+        Hdfs store = Hdfs.connect(Hdfs.scratchRoot(Files.createDirectories(folder.resolve("warehouse"))));
         hdfs = store;
         contracts = new JobContracts(() -> store);
         unknown = new UnknownFiles(contracts, hdfs, inbox);

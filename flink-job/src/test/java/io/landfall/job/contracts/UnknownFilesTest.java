@@ -45,7 +45,7 @@ class UnknownFilesTest {
 
     @Test
     void knowsAContractThatCameAMomentAfterTheLastFile() throws IOException {
-        Hdfs hdfs = Hdfs.connect(folder.resolve("warehouse").toUri().toString());
+        Hdfs hdfs = Hdfs.connect(Hdfs.scratchRoot(Files.createDirectories(folder.resolve("warehouse"))));
         UnknownFiles unknown = new UnknownFiles(new JobContracts(() -> hdfs), hdfs, folder);
         ApplyContracts contracts = new ApplyContracts(hdfs, Clock.systemUTC());
 
@@ -70,7 +70,7 @@ class UnknownFilesTest {
     }
 
     private Hdfs withSales(String properties) throws IOException {
-        Hdfs hdfs = Hdfs.connect(folder.resolve("warehouse").toUri().toString());
+        Hdfs hdfs = Hdfs.connect(Hdfs.scratchRoot(Files.createDirectories(folder.resolve("warehouse"))));
         String yaml = CONTRACT.formatted("sales") + "  - {property: landfall.inboxNames, value: [Sales, Form]}\n"
                 + properties;
         new ApplyContracts(hdfs, Clock.systemUTC())
@@ -107,7 +107,7 @@ class UnknownFilesTest {
 
     @Test
     void movesAFileOnlyIfItsNameDiffersInNothingButThePeriod() throws IOException {
-        CatchUp.beginIfNew(Hdfs.connect(folder.resolve("warehouse").toUri().toString()));
+        CatchUp.beginIfNew(Hdfs.connect(Hdfs.scratchRoot(Files.createDirectories(folder.resolve("warehouse")))));
         Hdfs hdfs = withSales("  - {property: landfall.series, value: additions}\n");
         assertThat(send(hdfs, "Sales June 2026.csv", "rpm\n1\n")).isEmpty();
         for (String name : List.of("Sales 2026 forecast.csv", "Form 2 North January.csv", "Form 2.csv")) {

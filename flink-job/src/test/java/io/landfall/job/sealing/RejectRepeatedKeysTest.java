@@ -46,6 +46,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class RejectRepeatedKeysTest {
     }
 
     @Test
+    @Tag("heavy")
     void rejectsARepeatBehindManyBatchesOfAscendingKeys() throws Exception {
         Sent file = new Sent(
                 n -> "T-" + (n == 30_000 ? 17 : n) + ",," + (n == 90_000 ? 20_000 : n) + ",1", 120_000, 500_000);

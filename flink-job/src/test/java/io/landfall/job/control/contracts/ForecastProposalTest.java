@@ -40,7 +40,7 @@ class ForecastProposalTest {
     @BeforeEach
     void proposesAFolderWithACorrectedCopy(@TempDir Path folder) throws IOException {
         inbox = folder.resolve("inbox");
-        hdfs = Hdfs.connect(folder.resolve("warehouse").toUri().toString());
+        hdfs = Hdfs.connect(Hdfs.scratchRoot(Files.createDirectories(folder.resolve("warehouse"))));
         Path rents = Files.createDirectories(inbox.resolve("Аренда"));
         Files.setLastModifiedTime(Files.writeString(rents.resolve("2026-06.csv"), JUNE), FileTime.fromMillis(0));
         Files.writeString(rents.resolve("2026-06 again.csv"), JUNE.replace(",8", ",9"));

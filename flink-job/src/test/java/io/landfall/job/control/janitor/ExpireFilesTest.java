@@ -47,7 +47,7 @@ class ExpireFilesTest {
 
     @BeforeEach
     void connects() throws IOException {
-        hdfs = Hdfs.connect(root.toUri().toString().replaceAll("/+$", ""));
+        hdfs = Hdfs.connect(Hdfs.scratchRoot(root));
         hdfs.write(HistoryLayout.IN_FORCE, new byte[0]);
         new ApplyContracts(hdfs, Clock.systemUTC())
                 .apply(List.of(new ContractReader.Document("readings.odcs.yaml", document())), "test");

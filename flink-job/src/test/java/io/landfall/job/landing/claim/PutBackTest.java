@@ -24,7 +24,7 @@ class PutBackTest {
     Path root;
 
     private int generation(String name, int modified, int settled, boolean closes) throws IOException {
-        Hdfs hdfs = Hdfs.connect("file://" + root);
+        Hdfs hdfs = Hdfs.connect(Hdfs.scratchRoot(root));
         Claim claim = new ClaimFiles(hdfs)
                 .claim(
                         "notes",

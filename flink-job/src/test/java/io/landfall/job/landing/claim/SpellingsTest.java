@@ -37,7 +37,7 @@ class SpellingsTest {
 
     /** The generation that the first of some files gets. */
     private String claim(SettledFile... files) throws IOException {
-        return new ClaimFiles(Hdfs.connect("file://" + root))
+        return new ClaimFiles(Hdfs.connect(Hdfs.scratchRoot(root)))
                 .claim("notes", List.of(files)).stream()
                         .flatMap(claim -> claim.files().stream())
                         .map(ClaimedFile::file)
@@ -69,7 +69,7 @@ class SpellingsTest {
         for (String name : List.of(WINDOWS, MAC)) {
             FileRef first = new FileRef("notes", FileRef.idOf("notes", name), 1, name);
             Claim claim = Claim.of(ClaimedFile.of(first, file(name, 1), new LastingAnswers(List.of())), "0".repeat(64));
-            Hdfs.connect("file://" + root).write(Layout.claim(claim.unit()), Json.bytes(claim));
+            Hdfs.connect(Hdfs.scratchRoot(root)).write(Layout.claim(claim.unit()), Json.bytes(claim));
         }
         for (String name : List.of(WINDOWS, MAC)) {
             assertThat(claim(file(name, 2))).isEqualTo(FileRef.idOf("notes", name) + "-g2");

@@ -34,7 +34,7 @@ class FileIndexTest {
 
     @BeforeEach
     void connects() throws IOException {
-        files = Hdfs.connect(folder.toUri().toString().replaceAll("/+$", ""));
+        files = Hdfs.connect(Hdfs.scratchRoot(folder));
     }
 
     private static UnitRef unit(int number) {
