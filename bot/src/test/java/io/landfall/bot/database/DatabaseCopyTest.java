@@ -12,10 +12,14 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class DatabaseCopyTest {
     private static final Instant TIME = Instant.parse("2026-12-24T17:45:09.123Z");
@@ -83,6 +87,34 @@ class DatabaseCopyTest {
         assertThatThrownBy(() -> open(empty("restored"), new DatabaseCopy("999", copy.file())))
                 .isInstanceOf(DatabaseException.class)
                 .hasMessageEndingWith("its copy on HDFS belongs to a newer version of the bot");
+    }
+
+    static List<Path> releases() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("../testing/system/src/test/releases"))) {
+            return files.filter(file -> file.endsWith("data.tar.gz")).toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void knowsPeopleAndTheirSubscriptionsFromTheBackupOfARelease(Path fixture) throws Exception {
+        Process tar = new ProcessBuilder(
+                        "tar", "-xzf", fixture.toString(), "-C", folder.toString(), "--strip-components=2", "backup")
+                .start();
+        assertThat(tar.waitFor()).isZero();
+        Path newest;
+        try (Stream<Path> copies = Files.list(folder.resolve("bot"))) {
+            newest = copies.max(Comparator.naturalOrder()).orElseThrow();
+        }
+        String version = newest.toString().replaceFirst(".*-v(\\d+)\\.sql\\.gz", "$1");
+
+        try (Database database = open(empty("restored"), new DatabaseCopy(version, newest))) {
+            List<String> people = database.inTransaction(transaction -> transaction.query(
+                    "select concat_ws(' ', name, role, p.datasets, s.datasets)"
+                            + " from person p join subscription s on chat_id = user_id",
+                    row -> row.getString(1)));
+            assertThat(people).containsExactly("Guest VIEWER sales,visits sales");
+        }
     }
 
     private DatabaseCopy copy() throws IOException {
