@@ -43,11 +43,12 @@
     <!-- Most work of tests, and of the processes that they start, is their own start (decision 046). Only Linux knows huge pages. -->
     <test.process.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dlandfall.archives.skip=true</test.process.options>
     <!-- Without nodelay, each reply of a stub waits 40 ms for an ACK. Java reads it once, at the first server. -->
-    <test.jit.options>${test.process.options} -XX:+UseParallelGC -Dsun.net.httpserver.nodelay=true</test.jit.options>
-    <!-- Tests with this tag only run with -Plong. -->
+    <test.jit.options>${test.process.options} -XX:+UseParallelGC -XX:MetaspaceSize=256m -Dsun.net.httpserver.nodelay=true</test.jit.options>
+    <!-- Tests with this tag only run with -Plong. ./landfall test also leaves out "heavy" (decision 046). -->
     <excludedGroups>long</excludedGroups>
     <!-- A module sets it to false to get its runtime libraries in target/lib. -->
     <lib.skip>true</lib.skip>
+    <templates.phase>generate-sources</templates.phase>
 
     <flink.version>2.3.0</flink.version>
     <flink.kafka.version>5.0.0-2.2</flink.kafka.version>
@@ -790,6 +791,33 @@
         <groups>long</groups>
         <excludedGroups />
       </properties>
+    </profile>
+
+    <!-- Tests what is built, and changes none of it. So ./landfall test can run its suites side by side. -->
+    <profile>
+      <id>built</id>
+      <properties>
+        <templates.phase>none</templates.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skipMain>true</skipMain>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- Spark Connect, which few need: ./landfall notebooks builds it. -->

@@ -220,7 +220,7 @@
         <executions>
           <execution>
             <id>templates</id>
-            <phase>generate-sources</phase>
+            <phase>${templates.phase}</phase>
             <goals>
               <goal>generate</goal>
             </goals>

@@ -83,24 +83,30 @@ remove_other_versions() {
   done
 }
 
-build() {
-  check_maven
+# package OPTION…: runs Maven's phase of that name. $built.next gets the time of its start.
+package() {
   remove_other_versions ''
   mkdir -p "$root/target"
-  local first="" maven verb
+  local first="" maven
   [ -d "${HOME:-/nonexistent}/.m2/repository/org/apache/flink" ] || first=" The first build downloads about 800 MB."
   echo "Building Landfall.$first"
   : >"$build_log"
   touch "$built.next"
-  (cd "$root" && exec mvn -B -Dquick -Dmaven.test.skip=true -Dstyle.color=never package) >"$build_log" 2>&1 &
+  (cd "$root" && exec mvn -B -Dstyle.color=never "$@" package) >"$build_log" 2>&1 &
   maven=$!
   trap 'kill "$maven" 2>/dev/null || true; exit 130' INT TERM
   show_progress "$maven"
   if ! wait "$maven"; then
-    grep '^\[ERROR\]' "$build_log" | head -n 20 >&2 || tail -n 20 "$build_log" >&2
+    grep -m 40 -E '^\[ERROR\]|^\[WARNING\] .*\.java:' "$build_log" >&2 || tail -n 20 "$build_log" >&2
     fail "The build failed; all of it is in $build_log"
   fi
   trap - INT TERM
+}
+
+build() {
+  local verb
+  check_maven
+  package -Dquick -Dmaven.test.skip=true
   mv "$built.next" "$built"
   # One verb of each class path writes its class data archive now, so that no later command shares the cores with that.
   for verb in draft combine sql logs; do await_archive=true "$root/landfall" "$verb" --help >>"$build_log" 2>&1 & done
@@ -137,35 +143,22 @@ fetch_for_examples() { # process, what it is
   (cd "$root" && mvn -B -q -Dquick -Dstyle.color=never -Pexamples -pl "deploy/$1" package)
 }
 
-run_tests() {
-  check_maven
-  if is_running; then fail "Landfall is running from the jars that the tests replace; ./landfall down first"; fi
-  # Clean, because classes that a build without checks left behind would not be checked.
-  local work status=0
-  work="$(mktemp -d)"
-  touch "$work/begin"
-  echo "+ mvn -B -T3 clean verify -Pnotebooks,examples $*"
-  cd "$root" || exit
-  if mvn -B -T3 clean verify -Pnotebooks,examples "$@" | tee "$work/log"; then
-    mkdir -p "$root/target"
-    touch -r "$work/begin" "$built"
-  else
-    status=1
-  fi
-  build/skipped-tests "$work/log"
-  rm -r "$work"
-  exit "$status"
-}
-
 usage() {
   if [ "$1" = build ]; then
     echo "Usage: ./landfall build"
     echo "Builds every module without tests and lays out the jars of every process. demo and up do it by themselves."
   else
-    echo "Usage: ./landfall test [Maven options]"
-    echo "Runs mvn -B -T3 clean verify -Pnotebooks,examples: format, warnings, Error Prone, NullAway, Checkstyle, unit tests, and the integration"
-    echo "tests, which start real Kafka, HDFS, Flink and Spark on free ports of loopback."
-    echo "With -Plong it runs only the long tests, which are otherwise left out."
+    cat <<'TEXT'
+Usage: ./landfall test [--all | --rest] [Maven options]
+Builds what has changed. Tests rules, models, pages and released interfaces, and one story
+through real Kafka, HDFS, Flink, Spark and the bot. It needs only a JDK and Maven.
+
+  --all      add the linters, and the tests with a browser, a cluster, other programs or large inputs
+  --rest     run only what --all adds
+  -Pchecks   compile with the linters for Java, so that --rest can use the same build
+  -Dquick    leave out the linters
+  -Plong     run only the long tests, which are otherwise left out
+TEXT
   fi
 }
 
@@ -178,11 +171,15 @@ prepare() {
       build
       exit
       ;;
-    'test '*) run_tests "${@:2}" ;;
+    'test '*)
+      # shellcheck source=build/tests.sh
+      . "$root/build/tests.sh"
+      run_tests "${@:2}"
+      ;;
     'notebooks --help' | 'notebooks -h') ;;
     'notebooks '* | 'fuzz '* | 'bench loops') check_maven ;;
     *' --help' | *' -h') is_built || first_build "$@" ;;
-    'demo '* | 'up '* | 'serve '* | 'restore '* | 'chaos '* | 'bench '*)
+    'demo '* | 'up '* | 'serve '* | 'restore '* | 'chaos '* | 'bench '* | 'batch '*)
       build_if_stale
       case " $* " in *" cassandra "*) fetch_for_examples cassandra "Cassandra: about 70 MB" ;; esac
       case " $* " in *" registry "*) fetch_for_examples registry "a schema registry: about 140 MB" ;; esac

@@ -13,8 +13,6 @@
   <description>The streaming job: one package a stage, in the order of the data.</description>
 
   <properties>
-    <!-- These tests mostly wait for the job, and all integration tests wait for them. -->
-    <forkCount>3</forkCount>
     <!-- What Flink asks for on JDK 17 (its own env.java.opts.all). -->
     <surefire.jvm.options>-Xmx1500m --add-exports=java.rmi/sun.rmi.registry=ALL-UNNAMED --add-exports=java.security.jgss/sun.security.krb5=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.net=ALL-UNNAMED --add-opens=java.base/java.io=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.text=ALL-UNNAMED --add-opens=java.base/java.time=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.locks=ALL-UNNAMED</surefire.jvm.options>
   </properties>

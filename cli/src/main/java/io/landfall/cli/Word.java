@@ -45,7 +45,7 @@ public enum Word {
     DEPLOYMENTS(Group.OPERATION, Needs.INSTALLATION, "Show what was deployed when, and which releases are kept"),
     REDEPLOY(Group.OPERATION, Needs.INSTALLATION, "Replace the running job with another release"),
     BUILD(Group.DEVELOPMENT, Needs.SOURCES, "Build all modules, without tests and checks"),
-    TEST(Group.DEVELOPMENT, Needs.SOURCES, "Run all checks and tests; further arguments are Maven's"),
+    TEST(Group.DEVELOPMENT, Needs.SOURCES, "Run the tests; --all adds the linters and the heavy ones"),
     CHAOS(Group.DEVELOPMENT, Needs.SOURCES, "Kill processes while files land, and prove that no row is lost"),
     BENCH(Group.DEVELOPMENT, Needs.SOURCES, "Measure Landfall beside Polars, DuckDB and Spark"),
     FUZZ(Group.DEVELOPMENT, Needs.SOURCES, "Search for inputs that break the readers of external files");

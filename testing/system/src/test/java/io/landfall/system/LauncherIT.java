@@ -110,6 +110,18 @@ class LauncherIT {
         return cluster.status().files().get(0);
     }
 
+    /** {@code ShippedFormsTest} checks all forms; this is about the libraries and options that the script gives Spark. */
+    @Test
+    @Tag("heavy")
+    void theScriptChecksAForm() throws Exception {
+        try (LocalCluster cluster = LocalCluster.in(folder.resolve("var"), Map.of());
+                LandfallScript script = new LandfallScript(cluster, folder.resolve("tree"))) {
+            Said checked = script.call("report", "check", "table-summary");
+
+            assertThat(checked.exitCode()).as(checked.toString()).isZero();
+        }
+    }
+
     @Test
     void cleanRemovesTheDataOfEveryProcess() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(folder.resolve("var"), Map.of())) {

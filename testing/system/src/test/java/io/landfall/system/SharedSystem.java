@@ -61,7 +61,7 @@ public final class SharedSystem implements AutoCloseable {
         }
     }
 
-    /** The folder with its {@code var/} and {@code datasets/}. It stays until the next clean build, for its logs. */
+    /** The folder with its {@code var/} and {@code datasets/}. It stays until the next {@code ./landfall test}, for its logs. */
     public Path folder() {
         return folder;
     }
@@ -81,10 +81,12 @@ public final class SharedSystem implements AutoCloseable {
         return List.of(mail.getReceivedMessages());
     }
 
-    /** Starts it with the demonstration, unless that was done; returns what the command printed. */
-    public Said demo() {
+    /** Starts it with {@code ./landfall demo}, unless that was done; returns what the command printed. */
+    public Said demo() throws IOException, InterruptedException {
         if (demo == null) {
-            demo = cluster.command("demo");
+            try (LandfallScript script = new LandfallScript(cluster, folder.resolve("tree"))) {
+                demo = script.launch("demo");
+            }
         }
         assertThat(demo.exitCode()).as(demo.toString()).isZero();
         return demo;

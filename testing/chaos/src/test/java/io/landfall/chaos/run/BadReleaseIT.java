@@ -11,10 +11,12 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bad releases are releases of another id whose one method throws. Needs the jars that a build laid out. */
+@Tag("heavy")
 class BadReleaseIT {
     private static final Home HOME = new Home(Path.of("../.."));
 

@@ -244,7 +244,8 @@ class CloudFolderIT {
     private void writeAsTheCloudGoesAway(String... paths) throws Exception {
         List<OutputStream> files = new ArrayList<>();
         for (String path : paths) {
-            files.add(Files.newOutputStream(system.settings().var(CloudMount.LINK).resolve(path)));
+            files.add(
+                    Files.newOutputStream(system.settings().var(CloudMount.LINK).resolve(path)));
         }
         run.cloud().stop(system.table());
         for (OutputStream file : files) {

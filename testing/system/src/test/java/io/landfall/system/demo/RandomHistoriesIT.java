@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(SharedSystem.ORDER + 3)
 @Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(SharedSystem.Resolver.class)
+@Tag("heavy")
 class RandomHistoriesIT {
     private static final long SEED = Long.getLong("histories.seed", 1);
     private static final String CONTRACT = """

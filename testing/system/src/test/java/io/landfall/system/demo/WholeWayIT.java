@@ -55,6 +55,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -69,6 +70,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(SharedSystem.Resolver.class)
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("heavy")
 class WholeWayIT {
     private static final int BIG_ROWS = 500_000;
 
@@ -81,7 +83,7 @@ class WholeWayIT {
     private static final List<StageEvent> EVENTS = new ArrayList<>();
 
     @BeforeAll
-    static void startsTheSystem(SharedSystem system) throws IOException {
+    static void startsTheSystem(SharedSystem system) throws Exception {
         shared = system;
         folder = system.folder();
         cluster = system.cluster();

@@ -34,12 +34,14 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The watch beside a real broker, with a report service that comes and goes and no Flink; its clock is the test's. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("heavy")
 class ServiceMonitorIT {
     @TempDir
     Path folder;

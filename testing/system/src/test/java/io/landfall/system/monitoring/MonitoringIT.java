@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(SharedSystem.ORDER)
 @Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(SharedSystem.Resolver.class)
+@Tag("heavy")
 class MonitoringIT {
     private static final Path MONITORING = Path.of("../../deploy/monitoring");
     private static final Path IMAGES = Path.of("../../deploy/images");

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each fixture with its savepoint and as a backup alone, except the cases of {@link UpgradeIT}. */
+/** Each fixture with its savepoint and as a backup alone, except the case of {@link UpgradeIT}. */
 @Tag("long")
 @ParameterizedClass
 @MethodSource("cases")
@@ -19,8 +19,9 @@ class EveryReleaseIT extends ReleaseTrial {
 
     static Stream<Arguments> cases() throws IOException {
         List<ReleaseFixture> all = ReleaseFixture.all();
+        ReleaseFixture previous = ReleaseFixture.previous();
         return Stream.concat(
-                all.subList(1, all.size() - 1).stream().map(release -> Arguments.of(release, true)),
+                all.stream().filter(release -> !release.equals(previous)).map(release -> Arguments.of(release, true)),
                 all.stream().map(release -> Arguments.of(release, false)));
     }
 }

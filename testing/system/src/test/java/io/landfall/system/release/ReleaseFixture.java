@@ -26,6 +26,22 @@ record ReleaseFixture(String version) {
         }
     }
 
+    /** The newest one that this code did not write. */
+    static ReleaseFixture previous() throws IOException {
+        return previous(all(), Files.readString(Path.of("../../CHANGELOG.md")));
+    }
+
+    /** The first section of the changelog names this code: a release, or "Unreleased". Maven's version changes too late. */
+    static ReleaseFixture previous(List<ReleaseFixture> all, String changelog) {
+        String today = changelog
+                .lines()
+                .filter(line -> line.startsWith("## "))
+                .findFirst()
+                .orElseThrow();
+        ReleaseFixture newest = all.get(all.size() - 1);
+        return today.contains("[" + newest.version() + "]") ? all.get(all.size() - 2) : newest;
+    }
+
     Path file(String name) {
         return FIXTURES.resolve(version).resolve(name);
     }

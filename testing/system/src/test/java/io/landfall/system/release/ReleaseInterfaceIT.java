@@ -2,6 +2,7 @@ package io.landfall.system.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.system.LandfallScript;
 import io.landfall.system.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,12 +37,14 @@ class ReleaseInterfaceIT {
         try (LocalCluster cluster = LocalCluster.in(folder.resolve("var"), Map.of());
                 LandfallScript script = new LandfallScript(cluster, folder.resolve("tree"))) {
             String verbs = script.call("help").out();
-            for (String line : promised("commands.txt")) {
-                List<String> words = List.of(line.split(" ", -1));
-                assertThat(verbs).contains("\n  " + words.get(0) + " ");
-                if (!BUILT_LATER.contains(words.get(0))) {
-                    String help = script.help(line.replaceFirst(" -.*", ""));
-                    assertThat(help.split("[^\\w-]+", -1)).as(line).containsAll(words);
+            Map<String, List<String>> byCommand = promised("commands.txt").stream()
+                    .collect(Collectors.groupingBy(line -> line.replaceFirst(" -.*", "")));
+            for (Map.Entry<String, List<String>> command : byCommand.entrySet()) {
+                String[] words = String.join(" ", command.getValue()).split(" ", -1);
+                assertThat(verbs).contains("\n  " + words[0] + " ");
+                if (!BUILT_LATER.contains(words[0])) {
+                    String help = script.help(command.getKey());
+                    assertThat(help.split("[^\\w-]+", -1)).as(command.getKey()).contains(words);
                 }
             }
         }

@@ -13,6 +13,7 @@ import io.landfall.deployer.backup.Restore;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.process.ProcessSpec;
+import io.landfall.system.LandfallScript;
 import io.landfall.system.LocalCluster;
 import io.landfall.system.LocalCluster.Said;
 import java.io.IOException;

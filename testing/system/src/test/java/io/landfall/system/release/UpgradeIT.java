@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Starts from the oldest and the newest fixture, each with its savepoint. */
+/** Starts from the previous release with its savepoint. It is the only whole system of {@code ./landfall test}. */
 @ParameterizedClass
 @MethodSource("cases")
 class UpgradeIT extends ReleaseTrial {
@@ -15,7 +15,6 @@ class UpgradeIT extends ReleaseTrial {
     }
 
     static List<Arguments> cases() throws IOException {
-        List<ReleaseFixture> all = ReleaseFixture.all();
-        return List.of(Arguments.of(all.get(0), true), Arguments.of(all.get(all.size() - 1), true));
+        return List.of(Arguments.of(ReleaseFixture.previous(), true));
     }
 }

@@ -1,4 +1,4 @@
-package io.landfall.system.release;
+package io.landfall.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,6 @@ import io.landfall.cli.context.LocalContext;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.system.Home;
-import io.landfall.system.LocalCluster;
 import io.landfall.system.LocalCluster.Said;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,16 +22,16 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** Calls {@code ./landfall} for a test's cluster. The script sees a tree without {@code pom.xml}, so it never starts a build. */
-final class LandfallScript implements AutoCloseable {
+public final class LandfallScript implements AutoCloseable {
     private static final Set<String> HIDDEN = Set.of("pom.xml", ".env", "var", "target");
-    private static final long TIMEOUT_MINUTES = 5;
+    private static final long TIMEOUT_MINUTES = 15;
 
     private final LocalCluster cluster;
     private final Path folder;
     private final Map<String, CommandLine> launcherVerbs;
     private final List<Path> links = new ArrayList<>();
 
-    LandfallScript(LocalCluster cluster, Path folder) throws IOException {
+    public LandfallScript(LocalCluster cluster, Path folder) throws IOException {
         this.cluster = cluster;
         this.folder = Files.createDirectories(folder);
         Home home = cluster.system().settings().home();
@@ -52,12 +51,12 @@ final class LandfallScript implements AutoCloseable {
     }
 
     /** Calls the launcher's verbs in this process, which saves the start of a JVM, and all others through the script. */
-    Said call(String... arguments) throws IOException, InterruptedException {
+    public Said call(String... arguments) throws IOException, InterruptedException {
         return launcherVerbs.containsKey(arguments[0]) ? cluster.command(arguments) : run("landfall", "", arguments);
     }
 
     /** The help text of a command, such as {@code report check}. */
-    String help(String command) throws IOException, InterruptedException {
+    public String help(String command) throws IOException, InterruptedException {
         CommandLine verb = launcherVerbs.get(command);
         if (verb != null) {
             return verb.getUsageMessage(CommandLine.Help.Ansi.OFF);
@@ -68,7 +67,20 @@ final class LandfallScript implements AutoCloseable {
     }
 
     /** Starts a script of the tree with this standard input. */
-    Said run(String script, String input, String... arguments) throws IOException, InterruptedException {
+    public Said run(String script, String input, String... arguments) throws IOException, InterruptedException {
+        return run(Map.of(), script, input, arguments);
+    }
+
+    /** Runs a verb that starts processes. They get the same options of the JVM as for users, but write no class archives. */
+    public Said launch(String verb) throws IOException, InterruptedException {
+        // These options win over the script's. Later commands know the processes by the real tree.
+        String options = "'-Dlandfall.home=%s' -Dlandfall.process.options=-Dlandfall.archives.skip=true"
+                .formatted(cluster.system().settings().home().root());
+        return run(Map.of("_JAVA_OPTIONS", options), "landfall", "", verb);
+    }
+
+    private Said run(Map<String, String> variables, String script, String input, String... arguments)
+            throws IOException, InterruptedException {
         Path out = folder.resolve("stdout");
         Path err = folder.resolve("stderr");
         ProcessBuilder builder = new ProcessBuilder(folder.resolve(script).toString())
@@ -78,6 +90,7 @@ final class LandfallScript implements AutoCloseable {
                 .redirectError(err.toFile());
         builder.command().addAll(List.of(arguments));
         builder.environment().keySet().removeIf(name -> name.startsWith("LANDFALL_"));
+        builder.environment().putAll(variables);
         builder.environment().put("TZ", "UTC"); // as when a fixture is recorded
         for (Setting setting : Setting.values()) {
             if (!cluster.setting(setting).equals(setting.defaultValue())) {

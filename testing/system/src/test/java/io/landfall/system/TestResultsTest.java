@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code build/skipped-tests}, with lines that Maven prints where nginx and Chromium are missing. */
-class SkippedTestsTest {
+/** {@code build/test-results}, with lines that Maven prints where nginx and Chromium are missing. */
+class TestResultsTest {
     @TempDir
     Path folder;
 
@@ -26,19 +26,21 @@ class SkippedTestsTest {
                 SKIPPED: no page was tested, for want of the packages chromium and chromium-driver
                 [INFO] Tests run: 0, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1.5 s -- in io.landfall.chat.ChatPageTest
                 """))
+                .startsWith("2 passed, 0 failed, 39 skipped\n")
                 .contains("DID NOT RUN\n  ChatPageTest: all\n  RoutesTest: 39 of 41\nWhy\n")
                 .containsOnlyOnce("the proxy was not tried")
                 .endsWith("  sudo apt-get install -y chromium chromium-driver nginx-light\n");
     }
 
     @Test
-    void printsNothingForAParameterisedClassWhoseTestsRan() throws Exception {
+    void namesNoParameterisedClassWhoseTestsRan() throws Exception {
         report("local", "io.landfall.local.ReleaseIT", "<testsuite><testcase/></testsuite>");
 
         assertThat(summary("""
                 [INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1.2 s -- in io.landfall.local.ReleaseIT
                 [INFO] Tests run: 0, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1.3 s -- in io.landfall.local.ReleaseIT
-                """)).isEmpty();
+                [INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0
+                """)).isEqualTo("1 passed, 0 failed\n");
     }
 
     private void report(String module, String test, String xml) throws IOException {
@@ -49,7 +51,7 @@ class SkippedTestsTest {
     private String summary(String log) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("log"), log);
         Process script = new ProcessBuilder(
-                        Path.of("../../build/skipped-tests").toRealPath().toString(), "log")
+                        Path.of("../../build/test-results").toRealPath().toString(), "log")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();

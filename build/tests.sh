@@ -1,0 +1,164 @@
+# ./landfall test: one build, then the suites side by side (decision 046). Sourced by build/sources.sh.
+# shellcheck shell=bash disable=SC2154
+test_logs="$root/target/test-logs"
+tests_built="$root/target/landfall-tests-built"
+
+# choose_tests ARGUMENT…: sets tier, lints, tags (which tests run), modules (profiles that add some) and options (the caller's for Maven).
+choose_tests() {
+  local word checks=false
+  tier=first options=()
+  for word in "$@"; do
+    case "$word" in
+      --all | --rest) tier="${word#--}" checks=true ;;
+      -Pchecks) checks=true ;;
+      *) options+=("$word") ;;
+    esac
+  done
+  lints="$checks"
+  if [[ " $* " =~ \ -Dquick[\ =] ]]; then lints=false; fi
+  if [[ " $* " =~ \ (-P\ ?|--activate-profiles[\ =])([^ ]*,)?long[\ ,] ]]; then
+    tier=long
+  elif [[ " $* " =~ \ -D\ ?(test|it\.test|groups|excludedGroups)= ]]; then
+    tier=named # a test that is asked for by name runs, even if it is heavy
+  fi
+  case "$tier" in
+    first) tags=('-DexcludedGroups=long,heavy') ;;
+    rest) tags=(-Dgroups=heavy) ;;
+    named) tags=(-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false) ;;
+    *) tags=() ;;
+  esac
+  modules=('-Pnotebooks,examples')
+  if [ "$tier" = first ] && ! "$checks" && ! is_part_of_tree "$@"; then modules=(); fi
+}
+
+is_part_of_tree() { [[ " $* " =~ \ (-pl|--projects|-rf|--resume-from|-N|--non-recursive)[\ =] ]]; }
+
+# build_inputs TEST…: the files that can change a build, and pass these tests of find.
+build_inputs() {
+  find . \( -name target -o -name node_modules -o -path ./var -o -name .git \) ! -path '*/java/*' -prune -o -type f "$@" -print
+}
+
+# The options of a build, its inputs and its jars, one a line.
+describe_build() {
+  echo "$java $*"
+  build_inputs | sort
+  printf '%s\n' {*,*/*}/target/*.jar
+}
+
+# Maven would go on using a resource or a template that has left the sources.
+has_lost_resources() {
+  [ -f "$tests_built" ] && grep -vxFf <(build_inputs) "$tests_built" | grep -E '/resources/|/jte/|^\./docs/' >/dev/null
+}
+
+build_for_tests() {
+  local arguments=("${modules[@]}" "${options[@]}" -T2 -DskipTests)
+  "$lints" || arguments+=(-Dquick)
+  if [ -f "$tests_built" ] && [ "$(<"$tests_built")" = "$(describe_build "${arguments[@]}")" ] &&
+    [ -z "$(build_inputs -newer "$tests_built")" ]; then
+    return
+  fi
+  # Error Prone sees only what is compiled, and an earlier build may have run without it.
+  if "$lints" || has_lost_resources; then
+    rm -rf {*,{deploy,samples,testing}/*}/target/{classes,test-classes,generated-sources,maven-status}
+  fi
+  echo unfinished >>"$tests_built"
+  # Only a build with the linters is long enough for the optimising compiler to pay.
+  if "$lints"; then local -x MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:InlineSmallCode=600 -XX:FreqInlineSize=100 $MAVEN_OPTS"; fi
+  package "${arguments[@]}"
+  describe_build "${arguments[@]}" >"$tests_built"
+  touch -r "$built.next" "$tests_built"
+  is_part_of_tree "${options[@]}" || mv "$built.next" "$built"
+}
+
+# start_suite NAME COMMAND…
+start_suite() {
+  : >"$test_logs/$1.log"
+  "${@:2}" >>"$test_logs/$1.log" 2>&1 &
+  suites[$!]="$1"
+}
+
+# start_maven NAME GOAL…: the caller's options come first, since Maven takes the first -T.
+start_maven() {
+  start_suite "$1" mvn -B -Dstyle.color=never -Dquick -Pbuilt "${modules[@]}" "${tags[@]}" "${options[@]}" -T2 --fail-at-end "${@:2}"
+}
+
+elapsed() { printf '%d:%02d' $((SECONDS / 60)) $((SECONDS % 60)); }
+
+# Waits for the suites, and adds the names of those that failed to $failed. A log gets a line of progress every half minute.
+await_suites() {
+  local pid shown=$SECONDS
+  while [ "${#suites[@]}" -gt 0 ]; do
+    if [ -t 1 ]; then
+      printf '\r\033[2K  %s  %s; running: %s' "$(elapsed)" "$(build/test-results --so-far "$test_logs"/*.log)" "${suites[*]}"
+    elif [ $((SECONDS - shown)) -ge 30 ]; then
+      printf '  %s  %s; running: %s\n' "$(elapsed)" "$(build/test-results --so-far "$test_logs"/*.log)" "${suites[*]}"
+      shown=$SECONDS
+    fi
+    sleep 1
+    for pid in "${!suites[@]}"; do
+      if kill -0 "$pid" 2>/dev/null; then continue; fi
+      wait "$pid" || failed+=("${suites[pid]}")
+      unset 'suites[pid]'
+    done
+  done
+  [ ! -t 1 ] || printf '\r\033[2K'
+}
+
+show_failure() {
+  local log="$test_logs/$1.log"
+  printf '\nFAILED: %s; all of its output is in %s\n' "$1" "${log#"$root/"}"
+  grep -a -m 20 -A 20 -E '^\[ERROR\] .* -- Time elapsed.*<<<' "$log" || tail -n 60 "$log"
+  grep -a -m 10 '^\[ERROR\] Failed to execute' "$log" || true
+  sed -n 's/^\[INFO\] \([^ ]*\) \.* SKIPPED$/Not tested after that: \1/p' "$log"
+}
+
+refuse_empty_suites() {
+  local log
+  for log in "$test_logs"/{unit,integration}.log; do
+    [ ! -f "$log" ] || grep -aq 'Tests run: [1-9]' "$log" || fail "No test ran; check the name or the tag, and see ${log#"$root/"}"
+  done
+}
+
+show_left_out() {
+  case "$tier" in
+    first)
+      printf '\nLeft out: the linters, and the tests that need a browser, a cluster, other programs or large inputs.\n'
+      echo "  ./landfall test --rest    runs those; .ci/run names the programs that they need"
+      echo "  ./landfall test --all     runs both parts"
+      ;;
+    all | rest) printf '\nLeft out:\n' ;;
+    *) return 0 ;;
+  esac
+  echo "  ./landfall test -Plong    runs the long tests, which are for a release"
+}
+
+run_tests() {
+  local tier lints tags modules options suite suites=() failed=()
+  check_maven
+  if is_running; then fail "Landfall is running from the jars that the tests replace; ./landfall down first"; fi
+  cd "$root" || exit
+  # Two modules or suites may download the same library at once, and Maven 3.8 would let them share one partial file.
+  export MAVEN_OPTS="${MAVEN_OPTS:-} -Daether.connector.resumeDownloads=false"
+  choose_tests "$@"
+  rm -rf "$test_logs" testing/system/target/system-*
+  mkdir -p "$test_logs"
+  build_for_tests
+
+  echo "Testing. The logs are in ${test_logs#"$root/"}."
+  trap 'kill "${!suites[@]}" 2>/dev/null || true; exit 130' INT TERM
+  [[ "$*" = *-Dit.test=* && "$*" != *-Dtest=* ]] || start_maven unit test
+  [ "$tier" != long ] || await_suites # each of the long suites needs the whole machine
+  [[ "$*" = *-Dtest=* && "$*" != *-Dit.test=* ]] || start_maven integration test-compile failsafe:integration-test failsafe:verify
+  if [[ "$tier" =~ all|rest ]]; then
+    start_suite scripts deploy/test
+    if "$lints"; then start_suite linters nice build/lint; fi
+  fi
+  await_suites
+  if [[ "${#failed[@]}" -eq 0 && ("$tier" = named || "${#options[@]}" -eq 0) ]]; then refuse_empty_suites; fi
+
+  for suite in "${failed[@]}"; do show_failure "$suite"; done
+  build/test-results "$test_logs"/*.log
+  if [ "${#failed[@]}" -eq 0 ]; then echo "Finished after $(elapsed)."; else echo "FAILED after $(elapsed): ${failed[*]}."; fi
+  show_left_out
+  exit $((${#failed[@]} > 0))
+}

@@ -1,0 +1,156 @@
+package io.landfall.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code ./landfall test} in a tree where Maven and the linters only note how they were called. */
+@Execution(ExecutionMode.CONCURRENT)
+class TestCommandTest {
+    private static final String PROGRAM = """
+            #!/usr/bin/env bash
+            if [ "$*" = -v ]; then echo 'Apache Maven 3.9.9' && exit; fi
+            echo "$0${*:+ $*}" >>../calls
+            echo '[INFO] Tests run: 7, Failures: 0, Errors: 0, Skipped: 0'
+            [[ "$0${*:+ $*}" != *"$FAILING" ]]
+            """;
+
+    @TempDir
+    Path folder;
+
+    private String failing = "nothing";
+
+    private record Run(int exitCode, String output, List<String> calls) {
+        List<String> builds() {
+            return calls.stream().filter(call -> call.endsWith(" package")).toList();
+        }
+
+        List<String> suites() {
+            return calls.stream().filter(call -> call.contains("-Pbuilt")).toList();
+        }
+    }
+
+    @BeforeEach
+    void writeTree() throws IOException {
+        for (String path : List.of(
+                "landfall",
+                "pom.xml",
+                "deploy/settings.sh",
+                "build/sources.sh",
+                "build/tests.sh",
+                "build/test-results")) {
+            write(path, Files.readString(Path.of("../..", path)));
+        }
+        for (String path : List.of("bin/mvn", "build/lint", "deploy/test")) {
+            write(path, PROGRAM);
+        }
+    }
+
+    @Test
+    void leavesOutTheLintersAndTheHeavyTestsAndShowsHowToRunThem() throws Exception {
+        Run run = test();
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.calls()).hasSize(3).allMatch(call -> call.contains("-Dquick"));
+        assertThat(run.suites()).hasSize(2).allMatch(call -> call.contains("-DexcludedGroups=long,heavy"));
+        assertThat(run.output()).containsSubsequence("\n14 passed, 0 failed\n", "Left out", "./landfall test --all");
+    }
+
+    @Test
+    void theRestUsesACheckedBuildUntilAFileIsChangedOrDeleted() throws Exception {
+        Path source = write("engine/src/main/java/target/Rule.java", "first");
+        assertThat(test("-Pchecks").builds()).singleElement().asString().doesNotContain("-Dquick");
+
+        Run rest = test("--rest");
+        assertThat(rest.builds()).isEmpty();
+        assertThat(rest.suites()).hasSize(2).allMatch(call -> call.contains("-Dgroups=heavy"));
+
+        Files.writeString(source, "second");
+        assertThat(test("--rest").builds()).hasSize(1);
+        Files.delete(source);
+        assertThat(test("--rest").builds()).hasSize(1);
+    }
+
+    @Test
+    void theLintersSeeWhatWasCompiledWithoutThem() throws Exception {
+        Path compiled = write("engine/target/classes/Rule.class", "");
+        test();
+        assertThat(compiled).exists();
+
+        assertThat(test("--all").builds()).hasSize(1);
+        assertThat(compiled).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Plong", "-P examples,long", "-Dtest=ChatPageTest"})
+    void leavesTheChoiceOfTestsToMavensOptions(String options) throws Exception {
+        assertThat(test(options.split(" ", -1)).suites())
+                .isNotEmpty()
+                .allSatisfy(call -> assertThat(call).contains(options).doesNotContain("heavy"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" package", " test", "failsafe:verify", "build/lint", "deploy/test"})
+    void failsIfAnyPartFails(String endOfCall) throws Exception {
+        failing = endOfCall;
+
+        Run run = test("--all");
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.output()).containsAnyOf("FAILED", "The build failed");
+    }
+
+    @Test
+    void aDeletedResourceLeavesTheBuild() throws Exception {
+        Path source = write("bot/src/main/resources/V1.sql", "");
+        test();
+        Path copy = write("bot/target/classes/V1.sql", "");
+
+        Files.delete(source);
+        test();
+
+        assertThat(copy).doesNotExist();
+    }
+
+    @Test
+    void failsIfNoTestRuns() throws Exception {
+        write("bin/mvn", PROGRAM.replace("run: 7", "run: 0"));
+
+        Run run = test();
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.output()).contains("No test ran");
+    }
+
+    private Path write(String path, String content) throws IOException {
+        Path file = folder.resolve("tree").resolve(path);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, content);
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private Run test(String... arguments) throws IOException, InterruptedException {
+        Path calls = Files.writeString(folder.resolve("calls"), "");
+        ProcessBuilder builder = new ProcessBuilder(
+                        "bash", folder.resolve("tree/landfall").toString(), "test")
+                .redirectErrorStream(true);
+        builder.command().addAll(List.of(arguments));
+        builder.environment().put("PATH", folder.resolve("tree/bin") + ":" + System.getenv("PATH"));
+        builder.environment().put("FAILING", failing);
+        Process script = builder.start();
+        String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Run(script.waitFor(), output, Files.readAllLines(calls));
+    }
+}
