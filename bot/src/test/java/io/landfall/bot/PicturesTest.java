@@ -209,8 +209,8 @@ class PicturesTest {
                         new FileRef("drive", FileRef.idOf("drive", name), 1, name),
                         2_000_000);
             }
-            bot.database.change(
-                    transaction -> transaction.update("UPDATE landfall.files SET status = 'expired' WHERE name = 'old'"));
+            bot.database.change(transaction ->
+                    transaction.update("UPDATE landfall.files SET status = 'expired' WHERE name = 'old'"));
             open("en", "/datasets/drive");
 
             browser.await(READY + ".hint", "4,024,000 rows");
@@ -225,7 +225,9 @@ class PicturesTest {
         void fitsEveryScreenInBothLanguages() throws Exception {
             for (String language : List.of("en", "ru")) {
                 for (String dataset : List.of("drive", "sales")) {
-                    open(language, dataset.equals("drive") ? "/files/" + PictureRows.RECORDING.key() : "/datasets/sales");
+                    open(
+                            language,
+                            dataset.equals("drive") ? "/files/" + PictureRows.RECORDING.key() : "/datasets/sales");
                     browser.await(READY + ".controls");
                     assertThat(PageFit.problems(browser, "picture-" + dataset + "-" + language))
                             .isEmpty();

@@ -126,7 +126,8 @@ class ClimateSummaryTest {
         }
 
         assertThat(chapters).containsKeys("All stations", "Seattle", "How the figures are made");
-        try (PDDocument printed = Loader.loadPDF(DocumentTexts.of(printedOutbox, report, "pdf").toFile())) {
+        try (PDDocument printed =
+                Loader.loadPDF(DocumentTexts.of(printedOutbox, report, "pdf").toFile())) {
             PDFTextStripper text = new PDFTextStripper();
             for (Map.Entry<String, Integer> chapter : chapters.entrySet()) {
                 text.setStartPage(chapter.getValue());
@@ -295,8 +296,9 @@ class ClimateSummaryTest {
 
     private static Ready printedWeather() throws IOException {
         Optional<LibreOffice> printer = Optional.of(TestOffice.office());
-        return (Ready) TestWarehouse.job(SPARK, warehouse.root().toUri(), TestWarehouse.DATASETS, printedOutbox, printer)
-                .run(new ReportScope.FileReport(WEATHER));
+        return (Ready)
+                TestWarehouse.job(SPARK, warehouse.root().toUri(), TestWarehouse.DATASETS, printedOutbox, printer)
+                        .run(new ReportScope.FileReport(WEATHER));
     }
 
     private static Ready ready(ReportScope request) throws IOException {

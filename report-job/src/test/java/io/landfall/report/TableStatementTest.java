@@ -64,7 +64,6 @@ class TableStatementTest {
     void addsUpEachMonthAndAllOfThem() throws Exception {
         Path workbook = statement();
 
-
         assertThat(workbook).hasFileName("Statement Sales, 2026-01-05 to 2026-02-02.xlsx");
         assertThat(DocumentTexts.xlsx(workbook, "Statement"))
                 .containsSubsequence(

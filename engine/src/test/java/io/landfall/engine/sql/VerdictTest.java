@@ -79,8 +79,8 @@ class VerdictTest {
 
     @Test
     void doesNotJudgeALimitWhoseReadingsAreMissingOrWereRejected() throws Exception {
-        Run run =
-                evaluate("0,900,,300\n1,930,,300\n2,940,,300\n3,900,,300\n", LIMITS, "rules: [{formula: '[rpm] < 920'}]");
+        Run run = evaluate(
+                "0,900,,300\n1,930,,300\n2,940,,300\n3,900,,300\n", LIMITS, "rules: [{formula: '[rpm] < 920'}]");
 
         assertThat(table(run, ResultTable.LIMITS)).hasSize(3).allMatch(row -> row.endsWith("not judged|0"));
         assertThat(verdict(run).reasons().english())
@@ -126,7 +126,9 @@ class VerdictTest {
                 "limits: [{column: bar, atMost: 0.3}]",
                 "rules: [{formula: '[bar] <= 0.3'}]");
 
-        assertThat(runs.of(contract, HEADER + "0,0,100.1,100.4\n").notes()).map(Message::english).contains("Verdict: pass");
+        assertThat(runs.of(contract, HEADER + "0,0,100.1,100.4\n").notes())
+                .map(Message::english)
+                .contains("Verdict: pass");
     }
 
     @Test

@@ -20,7 +20,8 @@ public final class TestOffice {
     @SuppressWarnings("SystemOut") // A skipped test must be visible.
     public static LibreOffice office() {
         if (INSTALLED.isEmpty() && !"true".equals(System.getenv("CI"))) {
-            String reason = "LibreOffice is missing: install the packages libreoffice-writer-nogui and libreoffice-calc-nogui";
+            String reason =
+                    "LibreOffice is missing: install the packages libreoffice-writer-nogui and libreoffice-calc-nogui";
             System.out.println("SKIPPED: " + reason);
             abort(reason);
         }

@@ -78,7 +78,9 @@ class UploadGuardTest {
         cloud.pending(MAY, "sum\r\n100\r\n200\r\n");
         cloud.put(MAY, theirs, 60);
         assertSafe(4);
-        assertThat(kept.folder().resolve("replaced/2026-05-31T120100Z/" + MAY)).content().isEqualTo(theirs);
+        assertThat(kept.folder().resolve("replaced/2026-05-31T120100Z/" + MAY))
+                .content()
+                .isEqualTo(theirs);
     }
 
     @Test

@@ -101,6 +101,7 @@ class ProcessTableTest {
     }
 
     @Test
+    @Tag("heavy")
     void waitsForTheLastThreadOfAProcess() throws Exception {
         Path last = folder.resolve("last-thread");
         String script = """
