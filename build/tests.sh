@@ -62,8 +62,6 @@ build_for_tests() {
     rm -rf {*,{deploy,samples,testing}/*}/target/{classes,test-classes,generated-sources,maven-status}
   fi
   echo unfinished >>"$tests_built"
-  # Only a build with the linters is long enough for the optimising compiler to pay.
-  if "$lints"; then local -x MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:InlineSmallCode=600 -XX:FreqInlineSize=100 $MAVEN_OPTS"; fi
   package "${arguments[@]}"
   describe_build "${arguments[@]}" >"$tests_built"
   touch -r "$built.next" "$tests_built"
