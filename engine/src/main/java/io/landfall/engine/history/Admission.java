@@ -64,7 +64,7 @@ final class Admission {
     /** Lets a version count in place of others, as a person has ordered. It waits if it lacks their corrections. */
     void replace(Pending pending, Version version, List<Version> ending) throws IOException, ImpossibleStepException {
         Case open = inPlaceOf(pending, version, ending);
-        if (open.findings().isEmpty() || ending.isEmpty()) {
+        if (open.findings().isEmpty() || (ending.isEmpty() && !hasYetToSucceed(version, ending))) {
             pending.merge(open.trial());
         } else {
             Pending waiting = pending.fork();
@@ -82,15 +82,29 @@ final class Admission {
 
     private Case inPlaceOf(Pending pending, Version version, List<Version> ending) throws IOException {
         Pending trial = pending.fork();
+        List<Finding> losses = hasYetToSucceed(version, ending) ? succeed(trial, version) : List.of();
         for (Version other : ending) {
             displacement.set(trial, other.id(), Status.REPLACED, version.id());
         }
+        Version placed = trial.get(version.id());
         displacement.put(
                 trial,
-                version.status() == Status.ACCEPTED
-                        ? version
-                        : version.with(version.decision().to(Status.ACCEPTED, "")));
+                placed.status() == Status.ACCEPTED
+                        ? placed
+                        : placed.with(placed.decision().to(Status.ACCEPTED, "")));
+        Doubts.note(trial, version.id(), losses);
         return new Case(version.id(), trial, corrections.inPlaceOf(pending, trial, version, ending));
+    }
+
+    /** An edit joins the line of its file only when it is accepted, so an order about other files does not name the one before. */
+    private static boolean hasYetToSucceed(Version version, List<Version> ending) {
+        return (version.status() == Status.WAITING || version.status() == Status.LEFT_OUT)
+                && ending.stream().noneMatch(other -> other.path().equals(version.path()));
+    }
+
+    private List<Finding> succeed(Pending trial, Version version) throws IOException {
+        trial.put(version.after(trial.at(version.path())));
+        return succession.succeed(trial, trial.get(version.id()));
     }
 
     /** A fork in which a lasting answer is carried out, unless that might double a corrected row, or alters a closed period. */
@@ -162,8 +176,7 @@ final class Admission {
             return inPlaceOf(pending, pending.get(id), ordered);
         }
         Pending trial = pending.fork();
-        trial.put(pending.get(id).after(pending.at(pending.get(id).path())));
-        List<Finding> found = new ArrayList<>(succession.succeed(trial, trial.get(id)));
+        List<Finding> found = new ArrayList<>(succeed(trial, pending.get(id)));
         displacement.set(trial, id, Status.ACCEPTED, "");
         found.addAll(deliveries.replace(trial, trial.get(id), Set.of()));
         if (trial.accepted(id).isEmpty()) {
