@@ -1,4 +1,4 @@
-# ./landfall test: one build, then the suites side by side (decision 046). Sourced by build/sources.sh.
+# ./landfall test: one build, then the suites (decision 046). Sourced by build/sources.sh.
 # shellcheck shell=bash disable=SC2154
 test_logs="$root/target/test-logs"
 tests_built="$root/target/landfall-tests-built"
@@ -144,13 +144,13 @@ run_tests() {
 
   echo "Testing. The logs are in ${test_logs#"$root/"}."
   trap 'kill "${!suites[@]}" 2>/dev/null || true; exit 130' INT TERM
-  [[ "$*" = *-Dit.test=* && "$*" != *-Dtest=* ]] || start_maven unit test
-  [ "$tier" != long ] || await_suites # each of the long suites needs the whole machine
-  [[ "$*" = *-Dtest=* && "$*" != *-Dit.test=* ]] || start_maven integration test-compile failsafe:integration-test failsafe:verify
   if [[ "$tier" =~ all|rest ]]; then
     start_suite scripts deploy/test
-    if "$lints"; then start_suite linters nice build/lint; fi
+    if "$lints"; then start_suite linters build/lint; fi
   fi
+  [[ "$*" = *-Dit.test=* && "$*" != *-Dtest=* ]] || start_maven unit test
+  [ "$tier" = first ] || await_suites # beside a whole system, heavy tests take ten times as long
+  [[ "$*" = *-Dtest=* && "$*" != *-Dit.test=* ]] || start_maven integration test-compile failsafe:integration-test failsafe:verify
   await_suites
   if [[ "${#failed[@]}" -eq 0 && ("$tier" = named || "${#options[@]}" -eq 0) ]]; then refuse_empty_suites; fi
 
