@@ -2,6 +2,9 @@
 # shellcheck shell=bash disable=SC2154
 test_logs="$root/target/test-logs"
 tests_built="$root/target/landfall-tests-built"
+# Maven starts a module's tests only after those of the modules that it uses. The tests at the end of that chain are therefore
+# a suite of their own. No module may have tests in both suites, since Surefire deletes its temporary folder when it ends.
+downstream='%regex[io/landfall/(job|bot|cli|deployer|system|chaos|bench)/.*Test.class]'
 
 # choose_tests ARGUMENT…: sets tier, lints, tags (which tests run), modules (profiles that add some) and options (the caller's for Maven).
 choose_tests() {
@@ -82,10 +85,18 @@ start_maven() {
 
 elapsed() { printf '%d:%02d' $((SECONDS / 60)) $((SECONDS % 60)); }
 
-# Waits for the suites, and adds the names of those that failed to $failed. A log gets a line of progress every half minute.
+# The first pattern is Surefire's default, for nested classes.
+start_upstream() { start_maven upstream "-Dsurefire.excludes=**/*\$*,$downstream" test; }
+
+start_downstream() { start_maven downstream "-Dsurefire.includes=$downstream" test; }
+
+start_integration() { start_maven integration test-compile failsafe:integration-test failsafe:verify; }
+
+# await_suites [NAME]: waits for that suite or for all, and adds the names of those that failed to $failed.
+# A log gets a line of progress every half minute.
 await_suites() {
   local pid shown=$SECONDS
-  while [ "${#suites[@]}" -gt 0 ]; do
+  while [[ "${#suites[@]}" -gt 0 && " ${suites[*]} " = *"${1:+ $1 }"* ]]; do
     if [ -t 1 ]; then
       printf '\r\033[2K  %s  %s; running: %s' "$(elapsed)" "$(build/test-results --so-far "$test_logs"/*.log)" "${suites[*]}"
     elif [ $((SECONDS - shown)) -ge 30 ]; then
@@ -112,7 +123,7 @@ show_failure() {
 
 refuse_empty_suites() {
   local log
-  for log in "$test_logs"/{unit,integration}.log; do
+  for log in "$test_logs"/{unit,upstream,downstream,integration}.log; do
     [ ! -f "$log" ] || grep -aq 'Tests run: [1-9]' "$log" || fail "No test ran; check the name or the tag, and see ${log#"$root/"}"
   done
 }
@@ -130,6 +141,30 @@ show_left_out() {
   echo "  ./landfall test -Plong    runs the long tests, which are for a release"
 }
 
+# The whole system takes most of the processor, so only one other suite runs beside it.
+run_first_tier() {
+  start_integration
+  start_upstream
+  await_suites integration
+  start_downstream
+}
+
+# Beside a whole system, heavy tests take ten times as long. The linters have no deadlines, and use the time in which it waits.
+run_heavy_tier() {
+  start_suite scripts deploy/test
+  start_upstream
+  start_downstream
+  await_suites
+  if "$lints"; then start_suite linters build/lint; fi
+  start_integration
+}
+
+run_chosen_tests() {
+  [[ "$*" = *-Dit.test=* && "$*" != *-Dtest=* ]] || start_maven unit test
+  await_suites
+  [[ "$*" = *-Dtest=* && "$*" != *-Dit.test=* ]] || start_integration
+}
+
 run_tests() {
   local tier lints tags modules options suite suites=() failed=()
   check_maven
@@ -144,13 +179,11 @@ run_tests() {
 
   echo "Testing. The logs are in ${test_logs#"$root/"}."
   trap 'kill "${!suites[@]}" 2>/dev/null || true; exit 130' INT TERM
-  if [[ "$tier" =~ all|rest ]]; then
-    start_suite scripts deploy/test
-    if "$lints"; then start_suite linters build/lint; fi
-  fi
-  [[ "$*" = *-Dit.test=* && "$*" != *-Dtest=* ]] || start_maven unit test
-  [ "$tier" = first ] || await_suites # beside a whole system, heavy tests take ten times as long
-  [[ "$*" = *-Dtest=* && "$*" != *-Dit.test=* ]] || start_maven integration test-compile failsafe:integration-test failsafe:verify
+  case "$tier" in
+    first) run_first_tier ;;
+    all | rest) run_heavy_tier ;;
+    *) run_chosen_tests "$@" ;;
+  esac
   await_suites
   if [[ "${#failed[@]}" -eq 0 && ("$tier" = named || "${#options[@]}" -eq 0) ]]; then refuse_empty_suites; fi
 

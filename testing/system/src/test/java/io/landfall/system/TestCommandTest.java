@@ -63,9 +63,22 @@ class TestCommandTest {
         Run run = test();
 
         assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(run.calls()).hasSize(3).allMatch(call -> call.contains("-Dquick"));
-        assertThat(run.suites()).hasSize(2).allMatch(call -> call.contains("-DexcludedGroups=long,heavy"));
-        assertThat(run.output()).containsSubsequence("\n14 passed, 0 failed\n", "Left out", "./landfall test --all");
+        assertThat(run.calls()).hasSize(4).allMatch(call -> call.contains("-Dquick"));
+        assertThat(run.suites()).hasSize(3).allMatch(call -> call.contains("-DexcludedGroups=long,heavy"));
+        assertThat(run.output()).containsSubsequence("\n21 passed, 0 failed\n", "Left out", "./landfall test --all");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Dquick", "--all"})
+    void oneSuiteOfUnitTestsRunsExactlyWhatTheOtherLeavesOut(String option) throws Exception {
+        List<String> unit = test(option).suites().stream()
+                .filter(call -> call.endsWith(" test"))
+                .map(call -> call.substring(call.indexOf("-Dsurefire.")))
+                .sorted()
+                .toList();
+
+        assertThat(unit).hasSize(2);
+        assertThat(unit.get(0)).isEqualTo(unit.get(1).replace("includes=", "excludes=**/*$*,"));
     }
 
     @Test
@@ -75,7 +88,7 @@ class TestCommandTest {
 
         Run rest = test("--rest");
         assertThat(rest.builds()).isEmpty();
-        assertThat(rest.suites()).hasSize(2).allMatch(call -> call.contains("-Dgroups=heavy"));
+        assertThat(rest.suites()).hasSize(3).allMatch(call -> call.contains("-Dgroups=heavy"));
 
         Files.writeString(source, "second");
         assertThat(test("--rest").builds()).hasSize(1);
