@@ -11,12 +11,14 @@ import io.landfall.deployer.status.SystemStatus;
 import io.landfall.local.process.RunningProcess;
 import io.landfall.system.LocalCluster.Said;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -111,14 +113,27 @@ class LauncherIT {
     }
 
     /** {@code ShippedFormsTest} checks all forms; this is about the libraries and options that the script gives Spark. */
+    /** With a form of one query, since {@code ShippedFormsTest} checks the large ones. */
     @Test
     @Tag("heavy")
     void theScriptChecksAForm() throws Exception {
-        try (LocalCluster cluster = LocalCluster.in(folder.resolve("var"), Map.of());
+        Path forms = folder.resolve("forms");
+        Path form = Files.createDirectories(forms.resolve("letter"));
+        Files.writeString(form.resolve("form.yaml"), "title: A letter\n");
+        Files.writeString(form.resolve("answer.sql"), "SELECT count(*) AS number FROM rows");
+        try (XWPFDocument template = new XWPFDocument();
+                OutputStream target = Files.newOutputStream(form.resolve("template.docx"))) {
+            template.createStyles();
+            template.createParagraph().createRun().setText("{{answer.number}}");
+            template.write(target);
+        }
+        try (LocalCluster cluster =
+                        LocalCluster.in(folder.resolve("var"), Map.of(Setting.REPORTS.variable(), forms.toString()));
                 LandfallScript script = new LandfallScript(cluster, folder.resolve("tree"))) {
-            Said checked = script.call("report", "check", "table-summary");
+            Said checked = script.call("report", "check", "letter");
 
             assertThat(checked.exitCode()).as(checked.toString()).isZero();
+            assertThat(checked.out()).isEqualTo("letter: no mistake\n");
         }
     }
 

@@ -42,7 +42,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -339,18 +338,12 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
     @Test
     @Order(8)
     void findsEachRowOnceWhenTheTaskManagerIsKilledInTheMiddleOfAFile() throws Exception {
-        StringBuilder big = new StringBuilder("location,date,precipitation,temp_max,temp_min,wind,weather\n");
-        LocalDate day = LocalDate.of(1900, 1, 1);
-        long precipitation = 0;
-        for (int row = 0; row < BIG_ROWS; row++) {
-            int tenths = row % 997;
-            precipitation += tenths;
-            big.append("Station ").append((char) ('A' + row % 3)).append(',').append(day.plusDays(row % 700L));
-            big.append(',').append(tenths / 10).append('.').append(tenths % 10).append(",20.5,10.5,3.2,sun\n");
-        }
+        Said applied = cluster.command("apply", LargeFile.writeContract(folder).toString());
+        assertThat(applied.exitCode()).as(applied.toString()).isZero();
+        LargeFile big = LargeFile.of(BIG_ROWS);
         String name = "weather-big.csv";
-        drop("climate-daily", name, big.toString());
-        String fileId = FileRef.idOf("climate-daily", name);
+        drop(LargeFile.DATASET, name, big.content());
+        String fileId = FileRef.idOf(LargeFile.DATASET, name);
         awaitEvent(
                 "the first ranges of " + name,
                 event -> event.data() instanceof FileProgress progress
@@ -370,12 +363,12 @@ customProperties: [{property: landfall.report, value: {form: data-quality, onSea
         }
         assertThat(up.exitCode()).as(up.toString()).isZero();
 
-        LedgerEntry entry = awaitEntry("climate-daily", name);
+        LedgerEntry entry = awaitEntry(LargeFile.DATASET, name);
         assertThat(entry.rows()).isEqualTo(new RowCounts(BIG_ROWS, BIG_ROWS, 0, 0));
         assertThat(query(
                         "SELECT count(*), count(DISTINCT _row), min(_row), max(_row), (sum(precipitation) * 10)::BIGINT"
                                 + " FROM " + parquet(entry, Part.Kind.CURATED)))
-                .containsExactly(BIG_ROWS + "|" + BIG_ROWS + "|1|" + BIG_ROWS + "|" + precipitation);
+                .containsExactly(BIG_ROWS + "|" + BIG_ROWS + "|1|" + BIG_ROWS + "|" + big.precipitationTenths());
         awaitEvent("the delivery of its report", delivered(entry.file()));
     }
 
