@@ -64,7 +64,7 @@ final class Admission {
     /** Lets a version count in place of others, as a person has ordered. It waits if it lacks their corrections. */
     void replace(Pending pending, Version version, List<Version> ending) throws IOException, ImpossibleStepException {
         Case open = inPlaceOf(pending, version, ending);
-        if (open.findings().isEmpty() || (ending.isEmpty() && !hasYetToSucceed(version, ending))) {
+        if (open.findings().isEmpty() || (ending.isEmpty() && !hasYetToSucceed(pending, version, ending))) {
             pending.merge(open.trial());
         } else {
             Pending waiting = pending.fork();
@@ -82,7 +82,10 @@ final class Admission {
 
     private Case inPlaceOf(Pending pending, Version version, List<Version> ending) throws IOException {
         Pending trial = pending.fork();
-        List<Finding> losses = hasYetToSucceed(version, ending) ? succeed(trial, version) : List.of();
+        List<Finding> losses = new ArrayList<>();
+        if (hasYetToSucceed(pending, version, ending)) {
+            losses.addAll(succeed(trial, version));
+        }
         for (Version other : ending) {
             displacement.set(trial, other.id(), Status.REPLACED, version.id());
         }
@@ -92,14 +95,18 @@ final class Admission {
                 placed.status() == Status.ACCEPTED
                         ? placed
                         : placed.with(placed.decision().to(Status.ACCEPTED, "")));
+        losses.addAll(deliveries.replaceByOrder(trial, trial.get(version.id())));
         Doubts.note(trial, version.id(), losses);
         return new Case(version.id(), trial, corrections.inPlaceOf(pending, trial, version, ending));
     }
 
     /** An edit joins the line of its file only when it is accepted, so an order about other files does not name the one before. */
-    private static boolean hasYetToSucceed(Version version, List<Version> ending) {
-        return (version.status() == Status.WAITING || version.status() == Status.LEFT_OUT)
-                && ending.stream().noneMatch(other -> other.path().equals(version.path()));
+    private boolean hasYetToSucceed(Pending pending, Version version, List<Version> ending) throws IOException {
+        if (version.status() != Status.WAITING && version.status() != Status.LEFT_OUT) {
+            return false;
+        }
+        return ending.stream().noneMatch(other -> other.path().equals(version.path()))
+                || succession.editsAnyBesides(pending, version, ending);
     }
 
     private List<Finding> succeed(Pending trial, Version version) throws IOException {

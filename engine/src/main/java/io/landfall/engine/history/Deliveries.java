@@ -50,6 +50,18 @@ final class Deliveries {
                     succession.relate(later.get(), version).loss().stream().toList());
             return List.of();
         }
+        return end(pending, version, same);
+    }
+
+    /** Ends the other versions of its delivery, later ones too, because a person has ordered that this one counts. */
+    List<Finding> replaceByOrder(Pending pending, Version version) throws IOException {
+        List<Version> same = related(pending, version).stream()
+                .filter(other -> isSame(version, other))
+                .toList();
+        return end(pending, version, same);
+    }
+
+    private List<Finding> end(Pending pending, Version version, List<Version> same) throws IOException {
         List<Finding> found = new ArrayList<>();
         for (Version other : same) {
             displacement.set(pending, other.id(), Status.REPLACED, version.id());

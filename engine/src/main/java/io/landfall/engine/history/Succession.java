@@ -201,6 +201,17 @@ final class Succession {
         return withEarlierLosses(pending, version, relations.get(0));
     }
 
+    /** Whether a version is an edit of an accepted one of its path, other than these. */
+    boolean editsAnyBesides(Pending pending, Version version, List<Version> others) throws IOException {
+        for (Version before : earlier(pending, version, Set.of(Status.ACCEPTED))) {
+            if (others.stream().noneMatch(other -> other.id().equals(before.id()))
+                    && relate(version, before).isEdit()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     static boolean mayShareTime(Version one, Version other) {
         return one.facts()
                 .span()

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplacingEditsTest {
     private static final String HEADER = "item,day,amount";
     private static final String NAILS = "nails,2026-03-01,10";
+    private static final String MORE_NAILS = "nails,2026-03-01,12";
     private static final String BOLTS = "bolts,2026-03-02,20";
     private static final String GLUE = "glue,2026-03-03,30";
     private static final String PAINT = "paint,2026-03-04,40";
@@ -65,6 +66,48 @@ class ReplacingEditsTest {
         assertThat(sales.doubt(edit).others()).containsExactly(first);
         sales.answer(edit, Doubt.Answer.UPDATE);
         assertThat(sales.counting()).containsExactlyInAnyOrder(NAILS, BOLTS, GLUE, PAINT);
+    }
+
+    @Test
+    void aWaitingFileEndsTheOneBeforeOfItsDelivery() throws Exception {
+        SmallDataset sales = new SmallDataset(folder, HEADER, "reading: ask", "delivery: [item]");
+        sales.put("march.csv", NAILS);
+        String other = sales.put("b.csv", PAINT);
+        sales.commit(new Step.ClosePeriod(CalendarPeriod.parse("2026-03").orElseThrow()));
+        String corrected = sales.put("march-new.csv", MORE_NAILS);
+
+        long held = sales.commit(new Step.Replace(corrected, other)).number();
+        sales.commit(new Step.Accept(held));
+
+        assertThat(sales.counting()).containsExactly(MORE_NAILS);
+    }
+
+    @Test
+    void aReplacedFileEndsTheLaterOneOfItsDelivery() throws Exception {
+        SmallDataset sales = new SmallDataset(folder, HEADER, "reading: ask", "delivery: [item]");
+        String first = sales.put("march.csv", NAILS);
+        String other = sales.put("b.csv", PAINT);
+        sales.put("march-new.csv", MORE_NAILS);
+        assertThat(sales.counting()).containsExactlyInAnyOrder(MORE_NAILS, PAINT);
+
+        sales.commit(new Step.Replace(first, other));
+
+        assertThat(sales.counting()).containsExactly(NAILS);
+    }
+
+    @Test
+    void anEditEndsTheOneBeforeAlsoIfTheOrderEndsOtherRowsOfItsName() throws Exception {
+        SmallDataset sales = new SmallDataset(folder, HEADER, "series: additions");
+        String other = sales.put("b.csv", "tape,2026-01-05,50");
+        sales.commit(new Step.Replace(sales.put("a.csv", "wire,2026-01-06,60"), other));
+        sales.answer(sales.put("a.csv", NAILS, BOLTS), Doubt.Answer.ADD);
+        sales.commit(new Step.ClosePeriod(CalendarPeriod.parse("2026-03").orElseThrow()));
+        String edit = sales.put("a.csv", MORE_NAILS, BOLTS);
+
+        long held = sales.commit(new Step.Replace(edit, other)).number();
+        sales.commit(new Step.Accept(held));
+
+        assertThat(sales.counting()).containsExactlyInAnyOrder(MORE_NAILS, BOLTS);
     }
 
     @Test
