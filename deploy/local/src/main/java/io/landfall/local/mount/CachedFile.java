@@ -29,6 +29,6 @@ record CachedFile(Path name, Path content, Instant modified, State state) {
 
     /** Landfall's own markers, indexes and temporary files are hidden, or in a hidden folder. The inbox's archive has people's files. */
     static boolean isHidden(Path path) {
-        return ("/" + path).replace("/inbox/.archive/", "/").contains("/.");
+        return ("/" + path).replace("/.archive/", "/").contains("/.");
     }
 }

@@ -130,10 +130,11 @@ class RecoverCacheTest {
         assertThat(cloud.uploads.list()).containsExactly(CACHED);
     }
 
-    @Test
-    void keepsAnArchivedFileWhoseNoteIsLost() throws Exception {
-        cloud.cache("inbox/.archive/may.csv", "ours", "");
-        assertThat(recover()).containsExactly("maybe-damaged/2026-05-31T120000Z/inbox/.archive/may.csv=ours");
+    @ParameterizedTest
+    @ValueSource(strings = {"inbox/.archive/may.csv", "incoming/.archive/may.csv", ".archive/may.csv"})
+    void keepsAnArchivedFileWhoseNoteIsLost(String path) throws Exception {
+        cloud.cache(path, "ours", "");
+        assertThat(recover()).containsExactly("maybe-damaged/2026-05-31T120000Z/" + path + "=ours");
     }
 
     @Test
