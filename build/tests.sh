@@ -41,11 +41,16 @@ build_inputs() {
   find . \( -name target -o -name node_modules -o -path ./var -o -name .git \) ! -path '*/java/*' -prune -o -type f "$@" -print
 }
 
-# The options of a build, its inputs and its jars, one a line.
+# The options of a build, its inputs and its results, one a line.
 describe_build() {
   echo "$java $*"
   build_inputs | sort
-  printf '%s\n' {*,*/*}/target/*.jar
+  printf '%s\n' {*,*/*}/target/{*.jar,test-classes}
+}
+
+# Maven would miss a file that came back with its old time, as from cp -p.
+has_restored_inputs() {
+  [ -f "$tests_built" ] && [ -n "$(build_inputs -cnewer "$tests_built" ! -newer "$tests_built")" ]
 }
 
 # Maven would go on using a resource or a template that has left the sources.
@@ -57,11 +62,11 @@ build_for_tests() {
   local arguments=("${modules[@]}" "${options[@]}" -T2 -DskipTests)
   "$lints" || arguments+=(-Dquick)
   if [ -f "$tests_built" ] && [ "$(<"$tests_built")" = "$(describe_build "${arguments[@]}")" ] &&
-    [ -z "$(build_inputs -newer "$tests_built")" ]; then
+    [ -z "$(build_inputs -cnewer "$tests_built")" ]; then
     return
   fi
   # Error Prone sees only what is compiled, and an earlier build may have run without it.
-  if "$lints" || has_lost_resources; then
+  if "$lints" || has_lost_resources || has_restored_inputs; then
     rm -rf {*,{deploy,samples,testing}/*}/target/{classes,test-classes,generated-sources,maven-status}
   fi
   echo unfinished >>"$tests_built"

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -135,6 +136,29 @@ class TestCommandTest {
         test();
 
         assertThat(copy).doesNotExist();
+    }
+
+    @Test
+    void aFileThatComesBackWithItsOldTimeIsCompiledAgain() throws Exception {
+        Path source = write("engine/src/main/java/Rule.java", "edited");
+        test();
+        Path compiled = write("engine/target/classes/Rule.class", "");
+
+        Files.setLastModifiedTime(Files.writeString(source, "restored"), FileTime.fromMillis(0));
+
+        assertThat(test().builds()).hasSize(1);
+        assertThat(compiled).doesNotExist();
+    }
+
+    @Test
+    void buildsAgainIfAModuleHasLostItsCompiledTests() throws Exception {
+        Path compiled = Files.createDirectories(folder.resolve("tree/bot/target/test-classes"));
+        test();
+        assertThat(test().builds()).isEmpty();
+
+        Files.delete(compiled);
+
+        assertThat(test().builds()).hasSize(1);
     }
 
     @Test
