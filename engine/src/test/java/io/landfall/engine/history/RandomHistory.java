@@ -42,6 +42,10 @@ final class RandomHistory implements AutoCloseable {
     private final Map<Integer, String> homes = new HashMap<>();
     private final Map<String, Content> folder = new TreeMap<>();
     private final Set<Integer> overlapped = new HashSet<>();
+    private final Set<Integer> correctedByHand = new HashSet<>();
+    /** Copies with another value in a corrected row. They may ask which value counts. */
+    private final Set<Integer> contradicting = new HashSet<>();
+
     private final Set<Integer> added = new HashSet<>();
     private boolean hasOwnMistakes;
     private int clock;
@@ -264,6 +268,7 @@ final class RandomHistory implements AutoCloseable {
         }
         boolean isClean = !homes.containsValue(name)
                 && !overlapped.contains(content.document())
+                && !contradicting.contains(content.document())
                 && (kind.hasMonths() || kind == Kind.SNAPSHOTS);
         if (kind == Kind.CUMULATIVE) {
             documents
@@ -385,7 +390,12 @@ final class RandomHistory implements AutoCloseable {
     /** A corrected copy under another name. */
     private void resend(String name, Content content) throws Exception {
         if (!kind.hasMonths()) {
-            send(newName(content.sender()), changed(content, ++clock, clock, clock));
+            String next = newName(content.sender());
+            Content copy = changed(content, ++clock, clock, clock);
+            if (correctedByHand.contains(content.document())) {
+                contradicting.add(copy.document());
+            }
+            send(next, copy);
         } else if (!overlapped.contains(content.document())) {
             settle();
             String next = newName(content.sender());
@@ -407,6 +417,7 @@ final class RandomHistory implements AutoCloseable {
         story.add("correct " + name);
         Content corrected = changed(content, content.document(), content.bytes(), content.modified());
         documents.put(content.document(), corrected);
+        correctedByHand.add(content.document());
         folder.put(name, corrected);
         dataset.correct(name, corrected);
     }
