@@ -27,7 +27,7 @@ choose_tests() {
   case "$tier" in
     first) tags=('-DexcludedGroups=long,heavy') ;;
     rest) tags=(-Dgroups=heavy) ;;
-    named) tags=(-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false) ;;
+    named | long) tags=(-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false) ;;
     *) tags=() ;;
   esac
   modules=('-Pnotebooks,examples')
@@ -190,7 +190,7 @@ run_tests() {
     *) run_chosen_tests "$@" ;;
   esac
   await_suites
-  if [[ "${#failed[@]}" -eq 0 && ("$tier" = named || "${#options[@]}" -eq 0) ]]; then refuse_empty_suites; fi
+  if [[ "${#failed[@]}" -eq 0 && ("$tier" = named || "$*" =~ -D(it\.)?test= || "${#options[@]}" -eq 0) ]]; then refuse_empty_suites; fi
 
   for suite in "${failed[@]}"; do show_failure "$suite"; done
   build/test-results "$test_logs"/*.log

@@ -162,10 +162,19 @@ class TestCommandTest {
     }
 
     @Test
-    void failsIfNoTestRuns() throws Exception {
+    void aLongTestCanBeNamedAlthoughMostModulesLackIt() throws Exception {
+        assertThat(test("-Plong", "-Dit.test=ChaosIT").suites())
+                .singleElement()
+                .asString()
+                .contains("-Dfailsafe.failIfNoSpecifiedTests=false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--rest", "-Dtest=NoSuchTest", "-Plong -Dit.test=NoSuchIT"})
+    void failsIfNoTestRuns(String options) throws Exception {
         write("bin/mvn", PROGRAM.replace("run: 7", "run: 0"));
 
-        Run run = test();
+        Run run = test(options.split(" ", -1));
 
         assertThat(run.exitCode()).isOne();
         assertThat(run.output()).contains("No test ran");
