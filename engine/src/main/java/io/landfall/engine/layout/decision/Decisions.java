@@ -4,6 +4,7 @@ import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Table;
@@ -40,6 +41,7 @@ public final class Decisions {
     /** With the sheets that each is about. */
     private final Map<Message, Set<String>> notes = new LinkedHashMap<>();
 
+    private final List<Check> checks = new ArrayList<>();
     private final Set<Growth> growth = new LinkedHashSet<>();
     private final Surroundings surroundings;
     private Watcher watcher = (header, rows, columnOfField) -> {};
@@ -230,6 +232,19 @@ public final class Decisions {
             all.add(Message.of("sheet.more-notes").with("count", notes.size() - all.size()));
         }
         return all;
+    }
+
+    /** Reports the result of a check for the table that is being searched. */
+    public void check(Check check) {
+        checks.add(
+                sheet.isEmpty() || check.detail().isEmpty()
+                        ? check
+                        : new Check(check.kind(), check.state(), about(List.of(sheet), check.detail())));
+    }
+
+    /** The reported checks, one of each kind. */
+    public List<Check> checks() {
+        return Check.combined(checks);
     }
 
     /** A search on one sheet. */

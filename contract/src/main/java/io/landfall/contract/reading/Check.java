@@ -1,0 +1,65 @@
+package io.landfall.contract.reading;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The result of one check of the rows that a file gives. A check does not know which rule chose these rows.
+ *
+ * @param detail of a failure, the fault with its line or column, but not what to do; of the others it may be {@link Message#NONE}
+ */
+public record Check(Kind kind, State state, Message detail) {
+    private static final int MAX_DETAILS = 5;
+
+    /** What is checked. */
+    public enum Kind {
+        /** The stored rows add up to the total that the file states. */
+        OWN_TOTAL,
+        /** No stored row is the sum of others, beyond chance. */
+        NO_SUMS_AMONG_ROWS,
+        /** The figures of the file are in rows, in proven sums, or in what a person left out. */
+        NOTHING_LEFT_BEHIND
+    }
+
+    /** How a check ended. Of two results of one kind, the one that is declared later wins. */
+    public enum State {
+        NOT_APPLICABLE,
+        HOLDS,
+        /** It did not run, or saw only a sample. */
+        NOT_CHECKED,
+        FAILS
+    }
+
+    /** Without a detail. */
+    public Check(Kind kind, State state) {
+        this(kind, state, Message.NONE);
+    }
+
+    /** One check for each kind that is reported, in the order of the kinds: the worst state, with the details that this state has. */
+    public static List<Check> combined(Collection<Check> reports) {
+        return reports.stream()
+                .collect(Collectors.groupingBy(Check::kind, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(Check::worst)
+                .toList();
+    }
+
+    private static Check worst(List<Check> ofOneKind) {
+        Check worst = ofOneKind.stream().max(Comparator.comparing(Check::state)).orElseThrow();
+        List<Message> details = ofOneKind.stream()
+                .filter(check -> check.state == worst.state && !check.detail.isEmpty())
+                .map(Check::detail)
+                .distinct()
+                .toList();
+        return new Check(
+                worst.kind,
+                worst.state,
+                details.size() > MAX_DETAILS ? Phrases.first(details, MAX_DETAILS) : Message.all(details));
+    }
+}
