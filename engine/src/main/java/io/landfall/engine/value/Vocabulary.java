@@ -179,11 +179,7 @@ public final class Vocabulary {
 
     /** Whether a text stands for a missing number or date. */
     public static boolean isMissing(String text) {
-        return is(Meaning.MISSING, text)
-                || (text.length() <= MAX_WORD_LENGTH
-                        && text.chars()
-                                .allMatch(c -> Character.getType(c) == Character.DASH_PUNCTUATION
-                                        || "−*.…:?".indexOf(c) >= 0));
+        return MissingMarks.isMissing(text);
     }
 
     /** Whether a text consists of units, such as {@code l/min} or {@code тыс. руб.}. */

@@ -1,6 +1,7 @@
 package io.landfall.engine.layout.row;
 
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.engine.value.MissingMarks;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
@@ -10,7 +11,7 @@ import io.landfall.format.record.Row;
 
 /** What a cell looks like. */
 public enum CellKind {
-    /** Nothing, or a word for a missing value. */
+    /** Nothing, or a word or mark for a missing value, such as {@code n/a} and {@code (D)}. */
     EMPTY,
     NUMBER,
     TIME,
@@ -38,6 +39,12 @@ public enum CellKind {
             return EMPTY;
         }
         return type.isNumber() ? NUMBER : type.isTime() ? TIME : of(row.text(field));
+    }
+
+    /** Judges a cell in a column of figures, where marks such as {@code x} and {@code F} are missing values too. */
+    public static CellKind amongFigures(Row row, int field) {
+        CellKind kind = of(row, field);
+        return kind == TEXT && MissingMarks.isAmongFigures(row.text(field)) ? EMPTY : kind;
     }
 
     /** What the values of a type look like. */

@@ -1,0 +1,58 @@
+package io.landfall.engine.value;
+
+import io.landfall.engine.value.Vocabulary.Meaning;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The words and signs that stand in place of a value. The less a text shows that it is one, the more its column must show. */
+public final class MissingMarks {
+    private static final int MAX_LENGTH = 20;
+
+    /** As in {@code ...1)} and {@code (NA) \2}. */
+    private static final Pattern FOOTNOTE =
+            Pattern.compile("(?<=..|…)\\h?(?:(?<![\\d\\\\])\\d\\d?\\)|\\\\\\d\\d?|[⁰¹²³⁴-⁹]{1,2}[⁾)]?)$");
+
+    private static final Pattern BRACKETED = Pattern.compile("[(\\[]\\h?(.+?)\\h?[)\\]]");
+
+    /** Within brackets: {@code (D)}, {@code (NS)}, and a footnote alone. */
+    private static final Pattern SYMBOL = Pattern.compile("N?[A-Z]|\\\\\\d\\d?");
+
+    private static final Pattern NOT = Pattern.compile("n\\. ?[a-z]\\.?|n/[dkprsv]");
+    private static final Pattern AMONG_FIGURES = Pattern.compile("[xXхХ×F#†‡/·•_]|[(\\[]\\p{L}{1,2}[)\\]]");
+
+    private MissingMarks() {}
+
+    /** Whether a text means nothing else in any column: {@code n/a}, {@code ..}, {@code (D)}, {@code …1)}. */
+    static boolean isMissing(String text) {
+        if (text.length() > MAX_LENGTH) {
+            return false;
+        }
+        if (isBare(text)) {
+            return true;
+        }
+        char first = text.charAt(0);
+        if (Character.isLetterOrDigit(first)) {
+            return first == 'n' && NOT.matcher(text).matches();
+        }
+        String mark = FOOTNOTE.matcher(text).replaceFirst("").strip();
+        Matcher brackets = BRACKETED.matcher(mark);
+        return brackets.matches() ? isBare(brackets.group(1)) || isSymbol(brackets.group(1)) : isBare(mark);
+    }
+
+    private static boolean isBare(String text) {
+        return Vocabulary.is(Meaning.MISSING, text)
+                || text.chars()
+                        .allMatch(c -> Character.getType(c) == Character.DASH_PUNCTUATION || "−*.…:?".indexOf(c) >= 0);
+    }
+
+    /** {@code (V)} may be a unit, but seconds are written {@code (s)}. */
+    private static boolean isSymbol(String text) {
+        return SYMBOL.matcher(text).matches() && (text.equals("S") || !Vocabulary.is(Meaning.UNIT, text));
+    }
+
+    /** Whether a text stands for a missing value in a column of figures. Elsewhere {@code x} or {@code F} is a text. */
+    public static boolean isAmongFigures(String text) {
+        return isMissing(text)
+                || (text.length() <= 4 && AMONG_FIGURES.matcher(text).matches());
+    }
+}
