@@ -319,7 +319,7 @@ public record FileState(
         Optional<Question> asked = failed.flatMap(EventData.FileFailed::question);
         return doubt().map(Doubt::question)
                 .map(now -> asked.filter(then -> isAlike(then, now))
-                        .map(then -> new Question(now.kind(), now.subject(), now.scope(), now.text(), then.choices()))
+                        .map(then -> now.withChoices(then.choices()))
                         .orElse(now))
                 .or(() -> asked);
     }

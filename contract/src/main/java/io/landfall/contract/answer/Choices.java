@@ -57,7 +57,8 @@ public final class Choices {
                 beginning(question.subject(), MAX_NAME_LENGTH),
                 beginning(question.scope(), MAX_NAME_LENGTH),
                 question.text().shortened(),
-                choices);
+                choices,
+                question.recommendsNone());
     }
 
     private static List<String> cells(List<String> row) {

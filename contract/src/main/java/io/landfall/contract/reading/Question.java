@@ -1,5 +1,6 @@
 package io.landfall.contract.reading;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.landfall.contract.message.Message;
 import java.util.List;
 import java.util.Locale;
@@ -11,8 +12,15 @@ import java.util.Optional;
  * @param subject what it is about, such as the name of a column; may be empty
  * @param scope a hash of the file's header, or of whatever else limits the files that one answer fits
  * @param choices two or three, the likeliest first
+ * @param recommendsNone whether no choice is safe to take unseen; otherwise the first is recommended
  */
-public record Question(Kind kind, String subject, String scope, Message text, List<Choice> choices) {
+public record Question(
+        Kind kind,
+        String subject,
+        String scope,
+        Message text,
+        List<Choice> choices,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean recommendsNone) {
     /** Reason of the failure of a file that waits for an answer. */
     public static final String REASON = "question";
 
@@ -25,6 +33,11 @@ public record Question(Kind kind, String subject, String scope, Message text, Li
     /** Copies the list. */
     public Question {
         choices = List.copyOf(choices);
+    }
+
+    /** One that recommends its first choice. */
+    public Question(Kind kind, String subject, String scope, Message text, List<Choice> choices) {
+        this(kind, subject, scope, text, choices, false);
     }
 
     /** What can be asked. */
@@ -76,6 +89,26 @@ public record Question(Kind kind, String subject, String scope, Message text, Li
         public Choice(String value, Message label) {
             this(value, label, List.of(), List.of());
         }
+    }
+
+    /** The choice that may be taken without a person. */
+    public Optional<Choice> recommended() {
+        return recommendsNone ? Optional.empty() : choices.stream().findFirst();
+    }
+
+    /** The same question with the same order of choices, of which none is recommended. */
+    public Question withoutRecommendation() {
+        return new Question(kind, subject, scope, text, choices, true);
+    }
+
+    /** The same question in other words. */
+    public Question withText(Message other) {
+        return new Question(kind, subject, scope, other, choices, recommendsNone);
+    }
+
+    /** The same question with other choices, such as those with previews. */
+    public Question withChoices(List<Choice> others) {
+        return new Question(kind, subject, scope, text, others, recommendsNone);
     }
 
     /** Equal for all files of a dataset that raise the same question. */

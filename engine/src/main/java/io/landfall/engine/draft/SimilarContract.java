@@ -2,7 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.layout.header.HeaderHistory;
@@ -43,7 +43,7 @@ public record SimilarContract(String dataset, List<Message> differences) {
             double share = common / (double) Math.max(found.size(), declared.size());
             if (share >= most
                     && (contract.format() == draft.format()
-                            || contract.reading().mode() == ReadingRules.Mode.ASK)) {
+                            || DoubtPolicy.of(contract).findsLayout())) {
                 most = share;
                 similar = contract;
             }

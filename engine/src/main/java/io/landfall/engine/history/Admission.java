@@ -5,6 +5,7 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.history.Doubts.Case;
 import java.io.IOException;
@@ -222,7 +223,7 @@ final class Admission {
 
     /** A file that is amber about a version stays so about its edit. Otherwise the same answer would let the other one win. */
     private static boolean passOn(Pending trial, Version edit, Finding finding) {
-        boolean isOpen = finding.weight() == Finding.Weight.AMBER
+        boolean isOpen = finding.weight() == DoubtPolicy.Effect.AMBER
                 && !finding.isOnlyAccepted()
                 && finding.other().decision().doubt().stream()
                         .flatMap(doubt -> doubt.others().stream())
@@ -443,7 +444,7 @@ final class Admission {
         if (rules.hasSeries()) {
             found.addAll(compare(trial, version, before::counts));
         }
-        found.removeIf(finding -> finding.weight() != Finding.Weight.WAITS);
+        found.removeIf(finding -> finding.weight() != DoubtPolicy.Effect.QUESTION);
         return found;
     }
 }

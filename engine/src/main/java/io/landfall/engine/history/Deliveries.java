@@ -79,8 +79,8 @@ final class Deliveries {
                         other,
                         other.stored().rows(),
                         other.sender().isEmpty() && !version.sender().isEmpty()
-                                ? rules.weight()
-                                : rules.weightOfResemblance(),
+                                ? rules.policy().ofConflict()
+                                : rules.policy().ofResemblance(),
                         Doubt.Answer.REPLACE))
                 .toList();
     }

@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Sha256;
@@ -58,7 +59,7 @@ final class Doubts {
     record Case(String id, Pending trial, List<Finding> findings) {
         Case {
             findings = findings.stream()
-                    .filter(finding -> finding.weight() != Finding.Weight.NONE)
+                    .filter(finding -> finding.weight() != DoubtPolicy.Effect.NOTHING)
                     .sorted(Comparator.comparing(Finding::topic)
                             .thenComparing(finding -> finding.other().id()))
                     .toList();
@@ -72,7 +73,7 @@ final class Doubts {
         }
 
         boolean waits() {
-            return findings.stream().anyMatch(finding -> finding.weight() == Finding.Weight.WAITS);
+            return findings.stream().anyMatch(finding -> finding.weight() == DoubtPolicy.Effect.QUESTION);
         }
 
         boolean isForeign() {

@@ -2,6 +2,7 @@ package io.landfall.engine.history;
 
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 
 /**
@@ -9,17 +10,19 @@ import io.landfall.contract.message.Message;
  *
  * @param other the version that it is about; the doubted one itself if its rows have another sender's mark
  * @param rows how many rows it concerns
+ * @param weight what follows for a version that arrives; one that counts already is amber at most
  * @param recommended {@code KEEP} stands for {@code STORE}, with the offer to keep corrections
  */
-record Finding(Doubt.Topic topic, Version other, long rows, Weight weight, Doubt.Answer recommended, Message text) {
-    /** What follows for a version that arrives. One that counts already is amber at most. */
-    enum Weight {
-        NONE,
-        AMBER,
-        WAITS
-    }
+record Finding(
+        Doubt.Topic topic,
+        Version other,
+        long rows,
+        DoubtPolicy.Effect weight,
+        Doubt.Answer recommended,
+        Message text) {
 
-    static Finding of(Doubt.Topic topic, Version other, long rows, Weight weight, Doubt.Answer recommended) {
+    static Finding of(
+            Doubt.Topic topic, Version other, long rows, DoubtPolicy.Effect weight, Doubt.Answer recommended) {
         Message text = switch (topic) {
             case FOREIGN ->
                 Message.of("doubt.foreign").with("file", other.name()).with("rows", rows);
@@ -40,7 +43,7 @@ record Finding(Doubt.Topic topic, Version other, long rows, Weight weight, Doubt
     }
 
     static Finding uncompared(Version damaged) {
-        return of(Doubt.Topic.UNCOMPARED, damaged, 0, Weight.AMBER, Doubt.Answer.STORE);
+        return of(Doubt.Topic.UNCOMPARED, damaged, 0, DoubtPolicy.Effect.AMBER, Doubt.Answer.STORE);
     }
 
     /** Adds which of the two files is the corrected one, if their names show it. */

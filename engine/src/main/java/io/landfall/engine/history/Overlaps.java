@@ -4,9 +4,9 @@ import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy.Effect;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.history.Finding.Weight;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
 import java.time.LocalTime;
@@ -43,7 +43,7 @@ final class Overlaps {
                     && Links.between(version, other).isEmpty()) {
                 misfit(pending, version, other, bothCount)
                         .ifPresent(answer -> found.add(
-                                Finding.of(Topic.OVERLAP, other, other.stored().rows(), Weight.WAITS, answer)));
+                                Finding.of(Topic.OVERLAP, other, other.stored().rows(), Effect.QUESTION, answer)));
             }
         }
         return found;
@@ -62,9 +62,9 @@ final class Overlaps {
                     && Revision.corrects(loser, winner)) {
                 long kept = succession.kept(loser, winner);
                 if (2 * kept > winner.stored().rows()) {
-                    found.add(
-                            Finding.of(Topic.OVERLAP, other, kept, Weight.WAITS, wins ? Answer.REFUSE : Answer.REPLACE)
-                                    .withRevision(rules, version));
+                    found.add(Finding.of(
+                                    Topic.OVERLAP, other, kept, Effect.QUESTION, wins ? Answer.REFUSE : Answer.REPLACE)
+                            .withRevision(rules, version));
                 }
             }
         }
@@ -181,7 +181,7 @@ final class Overlaps {
                 rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
             long differing = shared.mine().minus(shared.equal()).size();
             if (differing > 0 && !Links.accepts(version, pending.get(shared.other()), differing)) {
-                found.add(Finding.of(Topic.LATE, pending.get(shared.other()), differing, Weight.AMBER, Answer.STORE));
+                found.add(Finding.of(Topic.LATE, pending.get(shared.other()), differing, Effect.AMBER, Answer.STORE));
             }
         }
         return found;
@@ -225,7 +225,7 @@ final class Overlaps {
                     Topic.FOREIGN,
                     version,
                     marked,
-                    Weight.WAITS,
+                    Effect.QUESTION,
                     Answer.REFUSE,
                     Message.of("doubt.marks").with("rows", marked)));
         }
@@ -245,7 +245,7 @@ final class Overlaps {
                         Topic.FOREIGN,
                         pending.get(shared.other()),
                         shared.mine().size(),
-                        Weight.WAITS,
+                        Effect.QUESTION,
                         Answer.REFUSE));
             }
         }

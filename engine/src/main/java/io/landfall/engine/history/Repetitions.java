@@ -112,7 +112,7 @@ final class Repetitions {
             judge(pending, version, rows.compare(version, other, rules.updates()), false)
                     .ifPresent(found::add);
             if (unpaired.areOpen(pending, version, other)) {
-                found.add(Finding.of(Topic.OVERLAP, other, 0, rules.weight(), Answer.UPDATE));
+                found.add(Finding.of(Topic.OVERLAP, other, 0, rules.policy().ofConflict(), Answer.UPDATE));
             }
         }
         return found;
@@ -177,7 +177,9 @@ final class Repetitions {
                                 Topic.REPEATS,
                                 other,
                                 count,
-                                wasNoticed ? rules.weightOfResemblance() : rules.weight(),
+                                wasNoticed
+                                        ? rules.policy().ofResemblance()
+                                        : rules.policy().ofConflict(),
                                 recommend(pending, version, other, shared))
                         .withRevision(rules, version))
                 : Optional.empty();

@@ -4,8 +4,8 @@ import io.landfall.contract.current.FileOrder;
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
-import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesRules.KeyScope;
@@ -249,19 +249,8 @@ public final class Rules {
         return !hasSeries() && !contract.fileRules().delivery().isEmpty();
     }
 
-    /** For what 1.1 sealed without a word. */
-    Finding.Weight weight() {
-        if (hasSeries()) {
-            return Finding.Weight.WAITS;
-        }
-        return contract.reading().mode() == ReadingRules.Mode.STRICT ? Finding.Weight.NONE : Finding.Weight.AMBER;
-    }
-
-    /** For a file that is mostly another, which 1.1 noticed too. */
-    Finding.Weight weightOfResemblance() {
-        return hasSeries() || contract.reading().mode() == ReadingRules.Mode.ASK
-                ? Finding.Weight.WAITS
-                : Finding.Weight.AMBER;
+    DoubtPolicy policy() {
+        return DoubtPolicy.of(contract);
     }
 
     private Optional<PublishRules.SameKey> sameKey() {

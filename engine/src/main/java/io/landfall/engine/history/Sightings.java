@@ -145,7 +145,8 @@ final class Sightings {
             Doubts.note(
                     pending,
                     newer.get().id(),
-                    List.of(Finding.of(Doubt.Topic.NAME_REUSED, version, 0, rules.weight(), Doubt.Answer.ADD)));
+                    List.of(Finding.of(
+                            Doubt.Topic.NAME_REUSED, version, 0, rules.policy().ofConflict(), Doubt.Answer.ADD)));
             return;
         }
         see(pending, stored.file(), stored.unit(), version.id());

@@ -77,7 +77,11 @@ final class Succession {
                     false,
                     kept,
                     Optional.of(Finding.of(
-                            Topic.NAME_REUSED, before, had, rules.weight(), kept > 0 ? Answer.UPDATE : Answer.ADD)));
+                            Topic.NAME_REUSED,
+                            before,
+                            had,
+                            rules.policy().ofConflict(),
+                            kept > 0 ? Answer.UPDATE : Answer.ADD)));
         }
         if (now.flatMap(span -> earlier.filter(old -> hasMovedOn(span, old))).isPresent()) {
             long behind = rows.within(
@@ -92,7 +96,8 @@ final class Succession {
                         before,
                         true,
                         kept,
-                        Optional.of(Finding.of(Topic.MOVED_ON, before, behind, rules.weight(), Answer.UPDATE)));
+                        Optional.of(Finding.of(
+                                Topic.MOVED_ON, before, behind, rules.policy().ofConflict(), Answer.UPDATE)));
             }
         }
         return new Relation(
@@ -100,7 +105,12 @@ final class Succession {
                 true,
                 kept,
                 isClearlyFewer(kept, had)
-                        ? Optional.of(Finding.of(Topic.FEWER_ROWS, before, had - kept, rules.weight(), Answer.REPLACE))
+                        ? Optional.of(Finding.of(
+                                Topic.FEWER_ROWS,
+                                before,
+                                had - kept,
+                                rules.policy().ofConflict(),
+                                Answer.REPLACE))
                         : Optional.empty());
     }
 

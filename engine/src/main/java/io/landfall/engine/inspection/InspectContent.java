@@ -2,7 +2,7 @@ package io.landfall.engine.inspection;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.TableLayout;
@@ -103,7 +103,7 @@ public final class InspectContent {
 
     /** The same, with another way to handle questions. */
     public Inspection inspect(Original original, Decisions.Asker asker) throws IOException {
-        if (contract.reading().mode() == Mode.STRICT) {
+        if (DoubtPolicy.of(contract).isStrict()) {
             return again(original, Optional.empty());
         }
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
@@ -112,7 +112,7 @@ public final class InspectContent {
             Optional<Inspection> large = sampled(original, container, data);
             Inspection found = large.isPresent()
                     ? large.get()
-                    : whole(original, container, data, new Decisions(answers, asker, surroundings));
+                    : whole(original, container, data, new Decisions(answers, asker, surroundings).under(contract));
             return zip.around(found).needing(found.growth());
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
@@ -185,11 +185,12 @@ public final class InspectContent {
         boolean isNew = found.hasSheets()
                 ? contract.format() != FileFormat.XLSX
                         || found != FileFormat.XLSX
-                        || contract.reading().mode() == Mode.ASK
+                        || DoubtPolicy.of(contract).findsLayout()
                 : found == FileFormat.DBF
                         || found == FileFormat.XML
                         || RecordSource.readsSections(contract, found)
-                        || (contract.format().hasSheets() && contract.reading().mode() == Mode.ASK);
+                        || (contract.format().hasSheets()
+                                && DoubtPolicy.of(contract).findsLayout());
         if (isNew || contract.reading().unpivot().isPresent()) {
             return search.inspect(data);
         }
@@ -218,10 +219,10 @@ public final class InspectContent {
         if (fitting.isPresent()) {
             return fitting.get();
         }
-        if (contract.reading().mode() == Mode.ASK) {
+        if (DoubtPolicy.of(contract).findsLayout()) {
             return search.inspect(data);
         }
-        decisions.neverWait();
+        decisions.readAsDeclared();
         try {
             return search.inspect(data);
         } catch (UnreadableFileException e) {

@@ -2,7 +2,7 @@ package io.landfall.engine.inspection;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
@@ -13,7 +13,6 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.header.TitleParameters;
 import io.landfall.engine.layout.mark.MarkedSheets;
-import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.layout.secondlook.RepeatedEntries;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.validation.WrittenColumn;
@@ -60,10 +59,7 @@ final class LayoutSearch {
     }
 
     private static Terms terms(DatasetContract contract, Decisions decisions) {
-        return new Terms(
-                contract,
-                decisions.marked(contract.reading().marks()),
-                column -> WrittenColumn.declared(contract, column));
+        return new Terms(contract, decisions.under(contract), column -> WrittenColumn.declared(contract, column));
     }
 
     /** False if the file was only tried as text because it is of no other format. */
@@ -73,21 +69,21 @@ final class LayoutSearch {
 
     Inspection inspect(List<Container.Entry> data) throws IOException {
         TableFinder finder = finder(contract, decisions);
-        if (contract.reading().mode() == Mode.ASK
+        if (DoubtPolicy.of(contract).findsLayout()
                 && ZipContent.likelyTables(data).size() > 1) {
-            repeated = Optional.of(new RepeatedEntries(Doubts.of(terms(contract, decisions))));
+            repeated = Optional.of(new RepeatedEntries(decisions));
         }
         List<Container.Entry> unread = new ArrayList<>(data);
         Optional<UnreadableFileException> refusal = Optional.empty();
         for (Container.Entry entry : MarkedSheets.entries(
-                decisions.neverWaits() ? data : ZipContent.likelyTables(data), decisions.marks())) {
+                decisions.policy().neverWaits() ? data : ZipContent.likelyTables(data), decisions.marks())) {
             try {
                 add(entry, finder);
                 unread.remove(entry);
             } catch (UnreadableFileException e) {
                 if (!SIDE_FILES.contains(e.reason())
                         || e.coded().code().equals("file.missing-columns")
-                        || decisions.neverWaits()) {
+                        || decisions.policy().neverWaits()) {
                     throw e;
                 }
                 refusal = refusal.or(() -> Optional.of(e));
@@ -158,7 +154,9 @@ final class LayoutSearch {
                 && book.sheets().stream().anyMatch(sheet -> sheet.name().equals(TemplateLayout.LISTS));
         BookFinder finder =
                 new BookFinder(terms(isTemplate ? TemplateLayout.declaredIn(contract) : contract, decisions));
-        for (Table table : finder.tables(entry.number(), book)) {
+        List<Table> found = finder.tables(entry.number(), book);
+        decisions.under(contract); // the terms of a template end with it
+        for (Table table : found) {
             addRecords(entry, format, table);
         }
         TitleParameters.add(parameters, finder.parameters(), contract);

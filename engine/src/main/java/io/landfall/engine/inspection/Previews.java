@@ -81,7 +81,7 @@ final class Previews {
                                             .toList(),
                                     rows));
         }
-        return new Question(question.kind(), question.subject(), question.scope(), question.text(), choices);
+        return question.withChoices(choices);
     }
 
     private static List<List<String>> rows(DatasetContract contract, Original original, Map<String, String> answers)

@@ -119,7 +119,7 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names,
             }
         }
         boolean keepsDeclared = !isLines
-                && (decisions.neverWaits()
+                && (decisions.policy().neverWaits()
                         || (!declared.place().isEmpty()
                                 && best.filter(each -> known.applyAsInt(each) > 0)
                                         .isEmpty()));

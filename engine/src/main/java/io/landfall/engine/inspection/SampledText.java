@@ -4,8 +4,8 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Syntax;
@@ -136,8 +136,8 @@ final class SampledText {
                 return Optional.empty();
             }
         }
-        if (contract.reading().mode() == Mode.COMPATIBLE && hasDeclaredHeader(head)) {
-            decisions.neverWait();
+        if (DoubtPolicy.of(contract).prefersDeclared() && hasDeclaredHeader(head)) {
+            decisions.readAsDeclared();
         }
         TableFinder.Matched matched = finder.match(() -> new ByteArrayInputStream(head));
         TextHead found = matched.head();

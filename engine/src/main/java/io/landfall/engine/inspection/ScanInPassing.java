@@ -3,7 +3,7 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordScanner;
@@ -30,7 +30,7 @@ public final class ScanInPassing implements Witness {
 
     public ScanInPassing(DatasetContract contract, long rangeBytes, long length, Map<String, String> answers) {
         this.contract = contract;
-        boolean isStrict = contract.reading().mode() == Mode.STRICT;
+        boolean isStrict = DoubtPolicy.of(contract).isStrict();
         boolean isText = contract.format() == FileFormat.CSV;
         this.large = isText && !isStrict && length > LARGE_BYTES
                 ? Optional.of(new SampledText(contract, rangeBytes, length, answers))

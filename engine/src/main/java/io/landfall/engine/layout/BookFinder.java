@@ -16,7 +16,6 @@ import io.landfall.engine.layout.mark.MarkedSide;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.SkippedLines;
-import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.layout.secondlook.ShownCurrencies;
 import io.landfall.engine.layout.secondlook.TitleUnit;
 import io.landfall.format.record.Row;
@@ -73,7 +72,7 @@ public final class BookFinder {
             Message doubt = Message.of("look.selection")
                     .with("sheet", Decisions.shown(sheet.name()))
                     .with("other", Decisions.shown(selection.getValue().name()));
-            if (Doubts.of(terms).confirms(SheetChoice.question(sheet, "selection", doubt))) {
+            if (decisions.confirms(SheetChoice.question(sheet, "selection", doubt))) {
                 tables.remove(sheet);
                 repeated.remove(sheet);
             }
@@ -113,13 +112,13 @@ public final class BookFinder {
                     .with("found", Decisions.shown(each.getValue().text()))
                     .with("unit", Decisions.shown(usual.orElseThrow().text()));
             if (each.getValue().differsFrom(usual.orElseThrow())
-                    && Doubts.of(terms).confirms(SheetChoice.question(each.getKey(), "unit", doubt))) {
+                    && decisions.confirms(SheetChoice.question(each.getKey(), "unit", doubt))) {
                 kept.remove(each.getKey());
             }
         }
         frames.keySet()
                 .removeIf(sheet -> units.containsKey(sheet) && units.get(sheet).differsFrom(usual.orElseThrow()));
-        kept.removeAll(SheetSubjects.unwanted(frames, Doubts.of(terms)));
+        kept.removeAll(SheetSubjects.unwanted(frames, decisions));
         return kept;
     }
 
@@ -133,7 +132,7 @@ public final class BookFinder {
         int[] known = new ColumnNames(whole.local(contract))
                 .matchWithPositions(whole.frame().names(), false);
         CrossTable.match(contract, whole.frame(), known);
-        List<SheetHead> blocks = Doubts.of(terms).asks() ? SideBlocks.of(whole) : List.of();
+        List<SheetHead> blocks = decisions.policy().asksAboutContent() ? SideBlocks.of(whole) : List.of();
         if (blocks.isEmpty()
                 || IntStream.of(known).skip(blocks.get(0).columns().size()).anyMatch(column -> column >= 0)) {
             return table(entry, sheet, SideTables.settle(whole, field -> known[field] >= 0, decisions));
@@ -178,7 +177,7 @@ public final class BookFinder {
         }
         boolean hasHeader = contract.csv().header().present();
         int declared = SheetHead.before(rows, contract.csv().header().skipLines() + 1L);
-        if (decisions.neverWaits() && declared < rows.size()) {
+        if (decisions.policy().neverWaits() && declared < rows.size()) {
             Frame frame = Frame.of(rows, declared, declared + (hasHeader ? 1 : 0));
             if (2 * names.count(frame.names()) > names.inFile().size()
                     || contract.columns().stream().anyMatch(column -> column.position() > 0)) {

@@ -5,9 +5,8 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules.UnusualFile;
-import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.internal.columns.CodeQuestion;
-import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -112,7 +111,7 @@ public record Findings(
             if (padded.isEmpty() || column.pattern().isPresent()) {
                 continue;
             }
-            if (Growth.isAllowedBy(contract)) {
+            if (DoubtPolicy.of(contract).grows()) {
                 decisions.decide(CodeQuestion.about(column, padded));
             } else if (each.getValue().shortest() < padded.length()
                     && contract.fileRules().unusual() != UnusualFile.IGNORE
@@ -137,10 +136,8 @@ public record Findings(
         if (!table.sampled()) {
             return layout;
         }
-        Decisions decisions = new Decisions(layout.answers(), Decisions.Asker.WAIT);
-        if (contract.reading().mode() != Mode.ASK) {
-            decisions.neverWait();
-        }
+        Decisions decisions = new Decisions(layout.answers(), Decisions.Asker.WAIT).under(contract);
+        decisions.readAsDeclared();
         if (doubt.isPresent()) {
             decisions.decide(question(doubt.get()), "as-is");
         }

@@ -9,7 +9,6 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
-import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.sheet.Sheet;
@@ -89,7 +88,7 @@ final class MergedAmounts {
             }
             return false;
         }
-        return Doubts.of(terms)
+        return terms.decisions()
                 .confirms(new Question(
                         Question.Kind.SECOND_TABLE,
                         "merged-" + column.name(),

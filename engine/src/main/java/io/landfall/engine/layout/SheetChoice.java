@@ -3,8 +3,7 @@ package io.landfall.engine.layout;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.dataset.ReadingRules.Mode;
-import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -75,7 +74,7 @@ final class SheetChoice {
         List<Sheet> chosen;
         if (!marked.isEmpty()) {
             chosen = marked.allowed(
-                    contract.place().isPresent() || contract.reading().mode() == Mode.COMPATIBLE
+                    contract.place().isPresent() || DoubtPolicy.of(contract).prefersDeclared()
                             ? declared(book)
                             : all(marked.allowed(visible(book)), others));
             chosen.forEach(others::remove);
@@ -86,7 +85,7 @@ final class SheetChoice {
             others.remove(chosen.get(0));
             note(sheets -> Message.of("sheet.not-declared").with("sheets", sheets), others, sheet -> true);
         } else if (contract.format() == FileFormat.XLSX
-                && contract.reading().mode() == Mode.COMPATIBLE
+                && DoubtPolicy.of(contract).prefersDeclared()
                 && hasTable(first, book)) {
             chosen = List.of(first);
             others.remove(first);
@@ -184,7 +183,7 @@ final class SheetChoice {
     private boolean isExtract(Match match, Match best) {
         List<String> header = match.header();
         int[] columns = names.match(header);
-        return Growth.isAllowedBy(contract)
+        return DoubtPolicy.of(contract).grows()
                 && match.count() > 0
                 && Set.copyOf(best.header()).size() == best.header().size()
                 && EXTRACT_FACTOR * match.sheet().lines(1).count()

@@ -6,7 +6,6 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.CrossTable;
 import io.landfall.engine.layout.mark.Wording;
 import io.landfall.engine.layout.row.Frame;
-import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.sheet.Sheet;
@@ -30,7 +29,7 @@ final class SheetSubjects {
     private SheetSubjects() {}
 
     /** Asks about each such sheet with another title than the first, and returns those that are left out. */
-    static List<Sheet> unwanted(Map<Sheet, Frame> frames, Doubts doubts) throws UnreadableFileException {
+    static List<Sheet> unwanted(Map<Sheet, Frame> frames, Decisions decisions) throws UnreadableFileException {
         List<Map.Entry<Sheet, Frame>> tables = frames.entrySet().stream()
                 .filter(each -> CrossTable.periods(each.getValue().names()).size() > 1)
                 .toList();
@@ -48,7 +47,7 @@ final class SheetSubjects {
             Optional<String> other = subject.or(() -> others.stream().findFirst());
             if (other.isPresent()
                     && letters(table.getKey().name()).equals(letters(first.name()))
-                    && doubts.confirms(question(table.getKey(), other.get(), first, subject.isEmpty()))) {
+                    && decisions.confirms(question(table.getKey(), other.get(), first, subject.isEmpty()))) {
                 unwanted.add(table.getKey());
             }
         }

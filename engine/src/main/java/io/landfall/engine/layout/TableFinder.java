@@ -1,8 +1,8 @@
 package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.LeftOut;
@@ -30,7 +30,6 @@ import io.landfall.engine.layout.row.RowLengths;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.layout.row.UnitRows;
-import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.layout.secondlook.SecondLook;
 import io.landfall.engine.layout.secondlook.TitleUnit;
 import io.landfall.engine.layout.secondlook.UnreadValues;
@@ -103,7 +102,7 @@ public final class TableFinder {
                         body,
                         frame,
                         frame.shape(),
-                        new Doubts(new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks), true),
+                        new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks),
                         false,
                         FormLines.kept(body, frame))
                 .account()
@@ -128,7 +127,7 @@ public final class TableFinder {
     private Columns match(Frame found, List<Integer> onSheet) throws IOException {
         Frame frame = found;
         int[] columnOfField =
-                names.matchWithPositions(frame.names(), decisions.neverWaits() || isInPlace(frame.names()));
+                names.matchWithPositions(frame.names(), decisions.policy().neverWaits() || isInPlace(frame.names()));
         CrossTable.match(contract, frame, columnOfField);
         if (!frame.header().isEmpty()
                 && frame.units().isEmpty()
@@ -136,7 +135,7 @@ public final class TableFinder {
                 && !frame.below().isEmpty()) {
             RowShape shape = frame.shape().declared(columnOfField, contract.columns());
             boolean isDeclared = contract.csv().header().unitsLine()
-                    && (decisions.neverWaits()
+                    && (decisions.policy().neverWaits()
                             || !shape.fit(frame.below().get(0)).isData());
             frame = frame.withUnits(Math.max(UnitRows.count(frame.below(), shape), isDeclared ? 1 : 0));
         }
@@ -198,12 +197,7 @@ public final class TableFinder {
                 : withoutLast(body, trailer);
         TitleUnit.check(frame, terms);
         BodyRows.Sorted sorted = SecondLook.sort(
-                records,
-                frame,
-                shape,
-                Doubts.of(terms),
-                sampled,
-                FormLines.kept(records, shape, columns.ofField(), contract));
+                records, frame, shape, decisions, sampled, FormLines.kept(records, shape, columns.ofField(), contract));
         sorted.account().above(frame, head.firstLine());
         sorted.account().add(blank);
         if (trailer[0].line() > 0) {
@@ -235,7 +229,8 @@ public final class TableFinder {
                 head.entry(),
                 head.syntax(),
                 lines,
-                lengths.fields(columns.ofField(), decisions, Growth.isAllowedBy(contract), sampled),
+                lengths.fields(
+                        columns.ofField(), decisions, DoubtPolicy.of(contract).grows(), sampled),
                 spellings.decide(
                         delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.')),
                 sorted.total(),

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules.UnusualFile;
 import io.landfall.contract.dataset.SummedHeaders;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.ledger.Unusual;
@@ -55,7 +56,7 @@ public final class Comparison {
     public static boolean holds(DatasetContract contract, List<Message> notes) {
         return contract.fileRules().unusual() == UnusualFile.HOLD
                 ? notes.stream().anyMatch(Unusual::isReason)
-                : contract.series().isPresent()
+                : DoubtPolicy.of(contract).asksAboutOtherFiles()
                         && notes.stream().anyMatch(GrossReasons::isGross)
                         && Recording.of(contract).isEmpty();
     }
@@ -84,7 +85,7 @@ public final class Comparison {
         if (!findings.isEmpty()) {
             LastingChange change = new LastingChange(file, baseline);
             findings = news(findings, change, remarks);
-            if (!findings.isEmpty() && contract.series().isPresent()) {
+            if (!findings.isEmpty() && DoubtPolicy.of(contract).asksAboutOtherFiles()) {
                 question = change.questionAbout(findings.subList(0, Math.min(MAX_REMARKS, findings.size())));
             }
         }

@@ -4,9 +4,8 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.internal.columns.CodeQuestion;
-import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.layout.row.CutValue;
@@ -71,8 +70,8 @@ public final class RowScreen {
         this.columns = contract.columns();
         this.charset = Charset.forName(dialect.charset());
         this.delimiter = dialect.delimiter();
-        this.asks = contract.reading().mode() == Mode.ASK;
-        this.isLenient = Growth.isAllowedBy(contract);
+        this.asks = DoubtPolicy.of(contract).findsLayout();
+        this.isLenient = DoubtPolicy.of(contract).grows();
         this.mayHaveWords = columns.stream()
                 .filter(column -> isLenient && CodeQuestion.mayHaveWords(contract, column))
                 .map(Column::name)

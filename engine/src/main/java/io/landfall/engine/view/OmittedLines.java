@@ -4,7 +4,6 @@ import io.landfall.contract.internal.sheet.Pointing;
 import io.landfall.contract.internal.sheet.SheetRequest;
 import io.landfall.contract.internal.sheet.SheetView;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
 import java.util.List;
 import java.util.Map;
 
@@ -75,13 +74,7 @@ record OmittedLines(long after, long count) {
                                 result.stored(),
                                 result.rejected(),
                                 whole(result.notes()))),
-                view.question()
-                        .map(asked -> new Question(
-                                asked.kind(),
-                                asked.subject(),
-                                asked.scope(),
-                                whole(asked.text(), false),
-                                asked.choices())),
+                view.question().map(asked -> asked.withText(whole(asked.text(), false))),
                 view.refusal().map(reason -> whole(reason, false)));
     }
 

@@ -22,7 +22,6 @@ import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.engine.layout.mark.MarkedSide;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.LineAccount;
-import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.layout.secondlook.SecondLook;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
@@ -57,12 +56,7 @@ record Page(
         /** Sorts the lines of the body, with the given or else the recommended answers. */
         LineAccount sorted(List<Mark> marks) throws IOException {
             return SecondLook.sort(
-                            body,
-                            frame,
-                            frame.shape(),
-                            new Doubts(assuming(answers, marks), true),
-                            false,
-                            FormLines.kept(body, frame))
+                            body, frame, frame.shape(), assuming(answers, marks), false, FormLines.kept(body, frame))
                     .account();
         }
     }

@@ -6,6 +6,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.UnitRef;
@@ -80,7 +81,8 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
                 contract.arrival().publish().sameKey(),
                 contract.arrival().duplicates(),
                 contract.fileRules().delivery(),
-                contract.reading().mode(),
+                DoubtPolicy.of(contract).ofConflict(),
+                DoubtPolicy.of(contract).ofResemblance(),
                 EpochTimes.timeOf(contract),
                 TotalRules.of(contract).time(),
                 TotalRules.of(contract).zone());

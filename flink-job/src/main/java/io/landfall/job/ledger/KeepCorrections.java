@@ -9,6 +9,7 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -159,7 +160,7 @@ public final class KeepCorrections {
     /** Without a series, a copy counts while it asks. */
     private boolean isOpen(Version version) {
         return (version.status() == Decision.Status.WAITING
-                        || rules.contract().series().isEmpty())
+                        || !DoubtPolicy.of(rules.contract()).asksAboutOtherFiles())
                 && !version.stored().file().wasCollected()
                 && version.decision()
                         .doubt()

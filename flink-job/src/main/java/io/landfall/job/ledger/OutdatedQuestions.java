@@ -6,8 +6,8 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.internal.columns.CodeQuestion;
-import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.reading.Question;
@@ -44,7 +44,7 @@ final class OutdatedQuestions {
 
     /** Claims a generation for such files at some paths. */
     List<Claim> claim(DatasetContract contract, Predicate<String> paths) throws IOException {
-        List<FileRef> asking = !Growth.isAllowedBy(contract)
+        List<FileRef> asking = !DoubtPolicy.of(contract).grows()
                 ? List.of()
                 : commits.read(
                         contract.dataset(),

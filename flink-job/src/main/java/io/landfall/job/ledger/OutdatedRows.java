@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.OlderContracts;
 import io.landfall.contract.layout.FileRef;
@@ -56,7 +57,7 @@ public final class OutdatedRows {
 
     /** The counting versions that a contract outdates. */
     public List<Version> under(DatasetContract contract) throws IOException {
-        if (contract.series().isEmpty()) {
+        if (!DoubtPolicy.of(contract).rereadsStoredFiles()) {
             return List.of();
         }
         List<Version> candidates = commits.read(

@@ -9,6 +9,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
@@ -251,7 +252,9 @@ final class Transaction {
     private void review() throws IOException {
         Comparing under = prepare();
         int vain = 0;
-        while (under.contract().series().isPresent() && !unreviewed.isEmpty() && vain < MAX_VAIN_REVIEWS) {
+        while (DoubtPolicy.of(under.contract()).asksAboutOtherFiles()
+                && !unreviewed.isEmpty()
+                && vain < MAX_VAIN_REVIEWS) {
             Change change = unreviewed.remove();
             Set<String> touched = change.versions().stream().map(Version::id).collect(Collectors.toSet());
             List<Version> due =

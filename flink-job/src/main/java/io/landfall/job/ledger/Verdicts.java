@@ -105,7 +105,7 @@ final class Verdicts {
         choices.set(
                 0,
                 new Question.Choice(choices.get(0).value(), choices.get(0).label(), preview.headers(), preview.rows()));
-        return new Question(question.kind(), question.subject(), question.scope(), question.text(), choices);
+        return question.withChoices(choices);
     }
 
     /** For a file with known content, whether that was found before or after it was read. */

@@ -1,7 +1,5 @@
 package io.landfall.contract.internal.columns;
 
-import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.message.Message;
 
 /**
@@ -23,10 +21,5 @@ public record Growth(Kind kind, String subject, String value, Message note) {
         FORM_LINES,
         /** The order of day and month is no longer only assumed. It has neither subject nor value. */
         PROVEN_ORDER
-    }
-
-    /** Whether the columns and types of a contract follow its files. */
-    public static boolean isAllowedBy(DatasetContract contract) {
-        return contract.series().isPresent() && contract.reading().mode() == Mode.ASK;
     }
 }

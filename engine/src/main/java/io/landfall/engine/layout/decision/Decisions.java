@@ -1,7 +1,9 @@
 package io.landfall.engine.layout.decision;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Check;
@@ -31,6 +33,9 @@ public final class Decisions {
     /** The answer that doubtful lines or sheets are read. */
     public static final String KEEP = "keep";
 
+    /** The answer that they are not. */
+    public static final String LEAVE_OUT = "leave-out";
+
     private static final int MAX_SHOWN = 60;
     private static final int MAX_LISTED = 20;
 
@@ -48,7 +53,7 @@ public final class Decisions {
     private final List<Predicate<Question>> kept = new ArrayList<>();
     private List<Mark> marks = List.of();
     private String sheet = "";
-    private boolean sealedByRelease1;
+    private DoubtPolicy policy = DoubtPolicy.OF_DRAFTS;
     private boolean hasDecided;
 
     /** Handles a question that has no answer yet. */
@@ -58,7 +63,7 @@ public final class Decisions {
             throw new UnreadableFileException(question);
         };
 
-        /** Takes the likeliest answer. */
+        /** Takes the first answer, also if it is not recommended. For previews and trials, never for rows that count. */
         Asker ASSUME = question -> question.choices().get(0).value();
 
         /** Returns the value of a choice. */
@@ -129,14 +134,20 @@ public final class Decisions {
         return answer;
     }
 
-    /** Release 1.0 sealed such a file, so it gets warnings in place of questions. */
-    public void neverWait() {
-        sealedByRelease1 = true;
+    /** What a doubt about this file does. Without a contract, each is a question. */
+    public DoubtPolicy policy() {
+        return policy;
     }
 
-    /** Whether {@link #neverWait} was called. */
-    public boolean neverWaits() {
-        return sealedByRelease1;
+    /** These decisions, with the policy and the marks of a contract. */
+    public Decisions under(DatasetContract contract) {
+        policy = policy.neverWaits() ? DoubtPolicy.of(contract).forDeclaredFile() : DoubtPolicy.of(contract);
+        return marked(contract.reading().marks());
+    }
+
+    /** Records that the declaration of the contract can read this file; see {@link DoubtPolicy#forDeclaredFile()}. */
+    public void readAsDeclared() {
+        policy = policy.forDeclaredFile();
     }
 
     /** Like {@link #decide(Question, String)}, with the first choice for a file that never waits. */
@@ -151,23 +162,46 @@ public final class Decisions {
      * @throws UnreadableFileException with the question, or if the answer refuses the file
      */
     public String decide(Question question, String unasked) throws UnreadableFileException {
-        return decide(question, unasked, sealedByRelease1);
+        return decide(question, unasked, !policy.neverWaits());
     }
 
-    private String decide(Question question, String unasked, boolean onlyWarns) throws UnreadableFileException {
+    /** The same for a doubt about content: unless {@link DoubtPolicy#asksAboutContent()}, the file is amber with the assumed value. */
+    public String decideContent(Question question, String assumed) throws UnreadableFileException {
+        return decide(question, assumed, policy.asksAboutContent() && !policy.neverWaits());
+    }
+
+    /** Whether a doubt about content has another answer than {@link #KEEP}, which is what older contracts assume. */
+    public boolean confirms(Question question) throws UnreadableFileException {
+        return !decideContent(question, KEEP).equals(KEEP);
+    }
+
+    private String decide(Question question, String assumed, boolean asks) throws UnreadableFileException {
         hasDecided = true;
+        Optional<String> given = given(question);
+        if (given.isPresent()) {
+            return given.get();
+        }
+        if (asks) {
+            return asker.ask(question);
+        }
+        note(Message.of("reading.assumed")
+                .with("question", question.text())
+                .with("answer", choice(question, assumed).orElseThrow().label()));
+        return assumed;
+    }
+
+    /**
+     * The value that a person or a mark has chosen, without asking. An answer is noted and counts as used.
+     *
+     * @throws UnreadableFileException if the answer refuses the file
+     */
+    public Optional<String> given(Question question) throws UnreadableFileException {
         if (kept.stream().anyMatch(questions -> questions.test(question))) {
-            return KEEP;
+            return Optional.of(KEEP);
         }
         Optional<Choice> given = choice(question, answers.getOrDefault(question.id(), ""));
-        if (given.isEmpty() && onlyWarns) {
-            note(Message.of("reading.assumed")
-                    .with("question", question.text())
-                    .with("answer", choice(question, unasked).orElseThrow().label()));
-            return unasked;
-        }
         if (given.isEmpty()) {
-            return asker.ask(question);
+            return Optional.empty();
         }
         Message answered = Message.of("reading.answered")
                 .with("question", question.text())
@@ -177,18 +211,13 @@ public final class Decisions {
         }
         used.put(question.id(), given.get().value());
         note(answered);
-        return given.get().value();
-    }
-
-    /** Like {@link #decide(Question, String)} for a file that never waits. */
-    public String assume(Question question, String unasked) throws UnreadableFileException {
-        return decide(question, unasked, true);
+        return Optional.of(given.get().value());
     }
 
     /** A copy for a search that may be repeated. It has the same answers, and assumes the others. */
     public Decisions provisional() {
         Decisions copy = new Decisions(answers, Asker.ASSUME, surroundings);
-        copy.sealedByRelease1 = sealedByRelease1;
+        copy.policy = policy;
         copy.kept.addAll(kept);
         return copy.marked(marks);
     }
@@ -262,8 +291,7 @@ public final class Decisions {
             throw name.isEmpty()
                     ? e
                     : e.question()
-                            .map(asked -> new UnreadableFileException(
-                                    new Question(asked.kind(), asked.subject(), asked.scope(), text, asked.choices())))
+                            .map(asked -> new UnreadableFileException(asked.withText(text)))
                             .orElseGet(() -> new UnreadableFileException(e.reason(), text));
         } finally {
             sheet = "";

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
@@ -18,7 +19,6 @@ import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.Totals;
 import io.landfall.engine.layout.row.UnitRows;
-import io.landfall.engine.layout.secondlook.Doubts;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Grid;
@@ -135,7 +135,7 @@ public final class FormLines {
                             .toList(),
                     first(body).map(row -> name(row, naming)).toList(),
                     terms);
-        } else if (Growth.isAllowedBy(contract) && !lines.isEmpty()) {
+        } else if (DoubtPolicy.of(contract).grows() && !lines.isEmpty()) {
             terms.decisions()
                     .need(new Growth(
                             Growth.Kind.FORM_LINES,
@@ -173,7 +173,7 @@ public final class FormLines {
         }
         Choice store = new Choice(Totals.KEEP, Message.of("look.as-it-is"));
         boolean isOtherForm = 2 * added.size() > filled.size() && 2 * missing.size() > declared.size();
-        Doubts.of(terms)
+        terms.decisions()
                 .confirms(new Question(
                         Question.Kind.SECOND_TABLE,
                         "lines",

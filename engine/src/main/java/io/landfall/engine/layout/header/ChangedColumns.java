@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.columns.ColumnChoices.Header;
-import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -57,7 +57,7 @@ final class ChangedColumns {
         this.fields = fields;
         this.missing = missing;
         this.unknown = unknown;
-        this.isRun = Growth.isAllowedBy(contract)
+        this.isRun = DoubtPolicy.of(contract).grows()
                 && missing.stream().noneMatch(this::isMandatory)
                 && Recording.of(contract)
                         .filter(run ->

@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.ColumnChoices;
-import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -82,7 +82,7 @@ public final class ColumnMatch {
         List<Message> unknown = unknown().stream().map(this::called).toList();
         ColumnPresence.check(hasSchema ? absent : List.of(), unknown, frame.names(), contract)
                 .forEach(decisions::note);
-        if (isOtherTable || !decisions.neverWaits()) {
+        if (isOtherTable || !decisions.policy().neverWaits()) {
             ColumnPresence.noteOnOptional(hasSchema || isOtherTable ? absent : List.of())
                     .ifPresent(decisions::note);
         }
@@ -99,7 +99,7 @@ public final class ColumnMatch {
         List<Integer> remarks = missing().stream()
                 .filter(index -> isUnnamedText(contract.columns().get(index)))
                 .toList();
-        if (Growth.isAllowedBy(contract)
+        if (DoubtPolicy.of(contract).grows()
                 && remarks.size() == 1
                 && unknown().contains(last)
                 && frame.names().indexOf("") == last
@@ -117,7 +117,7 @@ public final class ColumnMatch {
 
     /** False if this is another table, which release 1.0 sealed all the same. */
     private boolean findNewNames() throws UnreadableFileException {
-        boolean isOneQuestion = Growth.isAllowedBy(contract) && !hasSingleAnswers();
+        boolean isOneQuestion = DoubtPolicy.of(contract).grows() && !hasSingleAnswers();
         Optional<ColumnChoices> answer = isOneQuestion
                 ? decisions
                         .take(Question.Kind.COLUMN.topic("") + "@" + frame.scope())
@@ -156,7 +156,7 @@ public final class ColumnMatch {
     }
 
     private boolean refuse() throws UnreadableFileException {
-        if (!decisions.neverWaits()) {
+        if (!decisions.policy().neverWaits()) {
             throw otherTable(contract, frame.names());
         }
         return false;
@@ -254,7 +254,7 @@ public final class ColumnMatch {
                     Column column = contract.columns().get(columnOfField[field]);
                     return contract.reading().hasField(column)
                             && !names.isDeclared(frame.names().get(field), column)
-                            && !(column.position() > 0 && decisions.neverWaits());
+                            && !(column.position() > 0 && decisions.policy().neverWaits());
                 })
                 .mapToObj(frame.names()::get)
                 .toList();
@@ -299,7 +299,8 @@ public final class ColumnMatch {
                             .with("column", Decisions.shown(column.source()))));
         }
         choices.add(
-                column.presence() == Column.Presence.MANDATORY && !decisions.neverWaits()
+                column.presence() == Column.Presence.MANDATORY
+                                && !decisions.policy().neverWaits()
                         ? Decisions.refusal()
                         : new Choice(ABSENT, Message.of("question.column.absent")));
         Message text = Message.of("question.column")

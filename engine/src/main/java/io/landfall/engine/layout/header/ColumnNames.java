@@ -2,7 +2,7 @@ package io.landfall.engine.layout.header;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.format.record.Row;
@@ -67,7 +67,7 @@ public final class ColumnNames {
 
     /** The depths 1.5, 15 and -15 differ only in punctuation. */
     private String key(String name) {
-        return Growth.isAllowedBy(contract) && NUMBER.matcher(name).matches()
+        return DoubtPolicy.of(contract).grows() && NUMBER.matcher(name).matches()
                 ? name.replace(',', '.')
                 : HeaderKey.of(name);
     }
@@ -216,7 +216,7 @@ public final class ColumnNames {
                 }
             }
         }
-        if (best.isPresent() && most < inFile.size() && Growth.isAllowedBy(contract)) {
+        if (best.isPresent() && most < inFile.size() && DoubtPolicy.of(contract).grows()) {
             best = Optional.of(withUpperRows(best.get(), head, top, bottom));
         }
         return contract.reading().unpivot().isPresent() ? best.map(frame -> CrossTable.widened(frame, this)) : best;

@@ -4,8 +4,8 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -59,11 +59,12 @@ public final class DeclaredHead {
         TextSource declared = new TextSource(bytes, charset, Syntax.of(csv), csv);
         TextHead head = head(MarkedText.transposed(
                 MarkedText.split(declared, decisions.marks()).orElse(declared), decisions.marks()));
-        TextSource text = StrayQuotes.repair(head.text(), head.frame(), decisions.neverWaits());
+        TextSource text =
+                StrayQuotes.repair(head.text(), head.frame(), decisions.policy().neverWaits());
         if (!text.equals(head.text())) {
             head = head(text);
         }
-        Frame frame = decisions.neverWaits()
+        Frame frame = decisions.policy().neverWaits()
                 ? head.frame()
                 : UnnamedField.settle(
                         head.frame(), isOpen(Question.Kind.UNNAMED_FIELD) ? List.of() : contract.columns(), decisions);
@@ -149,7 +150,7 @@ public final class DeclaredHead {
         Optional<TextHead> best = Optional.empty();
         int most = 0;
         boolean hasPositions = contract.columns().stream().anyMatch(column -> column.position() > 0);
-        if (!rows.isEmpty() && decisions.neverWaits()) {
+        if (!rows.isEmpty() && decisions.policy().neverWaits()) {
             best = Optional.of(new TextHead(declared, Frame.of(rows, 0, 1), line, true));
             most = names.count(best.get().frame().names());
             if (2 * most > names.inFile().size() || hasPositions) {
@@ -171,8 +172,9 @@ public final class DeclaredHead {
                 most = count - (isQuoted ? 1 : 0);
             }
             // Most files of a long series lack some column, and the search with other delimiters is slow.
-            boolean isAllKnown =
-                    most > 2 && most == best.orElseThrow().frame().names().size() && Growth.isAllowedBy(contract);
+            boolean isAllKnown = most > 2
+                    && most == best.orElseThrow().frame().names().size()
+                    && DoubtPolicy.of(contract).grows();
             if (isAllKnown || most == names.inFile().size()) {
                 break;
             }
@@ -229,7 +231,7 @@ public final class DeclaredHead {
         if (!rows.isEmpty()
                 && rows.get(0).size() >= width
                 && !isOpen(Question.Kind.HEADER)
-                && (line == 1 || decisions.neverWaits())) {
+                && (line == 1 || decisions.policy().neverWaits())) {
             Frame frame = Frame.of(rows, 0, 0);
             if (beginsWithData(frame, contract)) {
                 return new TextHead(declared, frame, line, true);
@@ -256,7 +258,9 @@ public final class DeclaredHead {
         RowShape.Fit fit = frame.shape()
                 .declared(new ColumnNames(local).matchWithPositions(frame.names(), true), local.columns())
                 .fit(frame.below().get(0));
-        return fit.good() > 0 || fit.bad() == 0 || (fit.bad() == 1 && decisions.neverWaits());
+        return fit.good() > 0
+                || fit.bad() == 0
+                || (fit.bad() == 1 && decisions.policy().neverWaits());
     }
 
     private Frame guessed(List<Row> rows) throws IOException {

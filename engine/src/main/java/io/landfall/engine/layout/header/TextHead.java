@@ -112,7 +112,7 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
         if (candidates.size() == 1) {
             return candidates.get(0);
         }
-        if (decisions.neverWaits()) {
+        if (decisions.policy().neverWaits()) {
             return marked(bytes, declared); // rows with invalid bytes are rejected
         }
         byte[] example = example(bytes, candidates);

@@ -62,14 +62,8 @@ public final class BodyRows {
      * @param isData whether a line is marked as a row
      * @param rows receives each row of data
      * @param groups receives each line that is left out as the name of a group
-     * @param mayReorder whether the recommended answer comes first; under older contracts, programs rely on the numbers of answers
      */
-    public record Review(
-            Map<Long, Kind> leftOut,
-            LongPredicate isData,
-            Consumer<Row> rows,
-            Consumer<Row> groups,
-            boolean mayReorder) {}
+    public record Review(Map<Long, Kind> leftOut, LongPredicate isData, Consumer<Row> rows, Consumer<Row> groups) {}
 
     private BodyRows(
             Frame frame,
@@ -108,7 +102,7 @@ public final class BodyRows {
         BodyRows rows = new BodyRows(
                 frame,
                 shape,
-                new Totals(shape, frame.names(), decisions, sampled, review.mayReorder()),
+                new Totals(shape, frame.names(), decisions, sampled),
                 hasTotals[0],
                 GroupSums.find(body, frame, shape),
                 decisions,
@@ -144,7 +138,7 @@ public final class BodyRows {
             afterRule = true;
         } else if (hasEnded.orElse(false)
                 || Remarks.isBalance(row, shape)
-                || (form.isBeside(row) && !decisions.neverWaits())) {
+                || (form.isBeside(row) && !decisions.policy().neverWaits())) {
             account.skip(row, Kind.FOOTER);
         } else if (groupSums.contains(row.line())) {
             review.groups().accept(row);
@@ -371,7 +365,7 @@ public final class BodyRows {
 
     /** Short lines directly above a repeated header name the next block. */
     private void settleBlockTitles() throws UnreadableFileException {
-        if (review.mayReorder()
+        if (decisions.policy().asksAboutContent()
                 && shape.hasTypes()
                 && pending.stream().allMatch(loose -> 2 * loose.row().size() < shape.width())) {
             for (Loose loose : pending) {
@@ -383,7 +377,7 @@ public final class BodyRows {
 
     /** In an outline, a name at the level of the items around it is an item without figures. */
     private boolean isItemBefore(Row next) {
-        return review.mayReorder()
+        return decisions.policy().asksAboutContent()
                 && shape.identifying().size() == 1
                 && next.marks().outline() > 0
                 && !hasHeadings
@@ -410,7 +404,7 @@ public final class BodyRows {
     private Sorted finish() throws UnreadableFileException {
         Optional<Row> names =
                 FormRows.headerAmong(pending.stream().map(Loose::row).toList());
-        if (names.isPresent() && pending.get(0).isApart() && !decisions.neverWaits() && !endsAt(names.get())) {
+        if (names.isPresent() && pending.get(0).isApart() && !decisions.policy().neverWaits() && !endsAt(names.get())) {
             settleBeforeData();
         }
         settleAsFooter();

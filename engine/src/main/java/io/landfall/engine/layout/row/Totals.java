@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
  * the sums of the rows above.
  */
 public final class Totals {
-    public static final String LEAVE_OUT = "leave-out";
+    public static final String LEAVE_OUT = Decisions.LEAVE_OUT;
     public static final String KEEP = Decisions.KEEP;
 
     /** Earlier totals and headings from which a subtotal may count. */
@@ -45,7 +45,7 @@ public final class Totals {
     private final List<String> names;
     private final Decisions decisions;
     private final boolean sampled;
-    private final boolean mayReorder;
+
     private final ColumnSum[] sums;
     private final List<Mark> marks = new ArrayList<>();
 
@@ -62,8 +62,7 @@ public final class Totals {
     private record Mark(long rows, List<ColumnSum> sums) {}
 
     /** If rows are only sampled, a total is recognised by its label, and remains to be checked. */
-    Totals(RowShape shape, List<String> names, Decisions decisions, boolean sampled, boolean mayReorder) {
-        this.mayReorder = mayReorder;
+    Totals(RowShape shape, List<String> names, Decisions decisions, boolean sampled) {
         this.shape = shape;
         this.names = names;
         this.decisions = decisions;
@@ -186,19 +185,24 @@ public final class Totals {
                     && (isClaimed
                             || isProven
                             || (field >= 0 && isMean(row.text(field), check, numbers, lacksIdentity)))) {
-                if (others > 0 && identified == others && decisions.neverWaits()) {
+                if (others > 0 && identified == others && decisions.policy().neverWaits()) {
                     return noteKept(row);
                 }
                 marks.subList(at + 1, marks.size()).clear();
                 return found(row, Verdict.AGREES);
             }
         }
-        return isClaimed ? settle(row, nearest(numbers)) : isSure && !decisions.neverWaits() && noteKept(row);
+        return isClaimed
+                ? settle(row, nearest(numbers))
+                : isSure && !decisions.policy().neverWaits() && noteKept(row);
     }
 
     /** Whether a row begins with what may be the label of a total, and lacks the three or more texts of the others. */
     private boolean isOnlyLabel(Row row, int field) {
-        return mayReorder && field == 0 && shape.identifying().size() > 3 && identified(row, shape, field) == 0;
+        return decisions.policy().asksAboutContent()
+                && field == 0
+                && shape.identifying().size() > 3
+                && identified(row, shape, field) == 0;
     }
 
     /** A single number in a merged cell stands in the first of its columns, but may be the sum of any. */
@@ -296,8 +300,12 @@ public final class Totals {
         boolean hasIdentity = identified(row, shape, -1) == shape.identifying().size()
                 && check.matches() == 0
                 && !isLarge(shape.numbers(row));
-        String recommended =
-                mayReorder && hasIdentity && !row.hasSum() && isSmall(shape.numbers(row), mark) ? KEEP : LEAVE_OUT;
+        String recommended = decisions.policy().asksAboutContent()
+                        && hasIdentity
+                        && !row.hasSum()
+                        && isSmall(shape.numbers(row), mark)
+                ? KEEP
+                : LEAVE_OUT;
         if (!answers.containsKey(recommended)) {
             Question question =
                     question(row.line(), label(row), names.get(wrong), row.text(wrong), sum(wrong, mark), recommended);

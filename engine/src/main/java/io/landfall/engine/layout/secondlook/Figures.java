@@ -1,5 +1,9 @@
 package io.landfall.engine.layout.secondlook;
 
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
@@ -123,5 +127,14 @@ final class Figures {
                         .map(BigDecimal::doubleValue)
                         .orElse(Double.NaN);
         return Double.isFinite(value) ? value : Double.NaN;
+    }
+
+    static Message named(List<Line> lines) {
+        return Phrases.some(
+                lines.stream()
+                        .limit(LeftOut.MAX_NAMED)
+                        .map(line -> line.number() + " (" + Decisions.shown(line.label()) + ")")
+                        .toList(),
+                lines.size());
     }
 }

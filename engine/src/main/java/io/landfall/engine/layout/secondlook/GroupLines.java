@@ -2,14 +2,14 @@ package io.landfall.engine.layout.secondlook;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.secondlook.Figures.Line;
+import io.landfall.engine.question.Advice;
+import io.landfall.engine.question.LineQuestions;
+import io.landfall.engine.question.LineQuestions.Lines;
 import io.landfall.format.source.UnreadableFileException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +26,7 @@ record GroupLines(List<Group> groups, List<Line> parts) {
 
     private static final GroupLines NONE = new GroupLines(List.of(), List.of());
 
-    static GroupLines settle(List<Line> lines, Frame frame, Doubts doubts) throws UnreadableFileException {
+    static GroupLines settle(List<Line> lines, Frame frame, Decisions decisions) throws UnreadableFileException {
         Optional<Hierarchy> found = Hierarchy.of(lines);
         if (found.isEmpty()) {
             return NONE;
@@ -38,46 +38,42 @@ record GroupLines(List<Group> groups, List<Line> parts) {
                 .filter(head -> !head.isGroup())
                 .toList();
         if (heads.isEmpty()) {
-            return doubts.asks() ? all : NONE;
+            return decisions.policy().asksAboutContent() ? all : NONE;
         }
-        Message marked = Message.of("look.groups").with("lines", Doubts.named(heads));
+        Message marked = Figures.named(heads);
+        Question asked = LineQuestions.leaveOut(Lines.GROUPS, frame.scope(), marked, Advice.LEAVE_OUT);
         return switch (hierarchy.verdict()) {
-            case SUMS, HEADINGS -> doubts.asks() || doubts.leavesOut("groups", frame, marked) ? all : NONE;
-            case OTHER_FIGURES -> doubts.leavesOut("groups", frame, marked) ? all : NONE;
-            case HIGHLIGHTED -> doubts.confirms(aboutHighlighted(frame, marked)) ? all : NONE;
-            case WRONG_SUMS -> doubts.confirms(aboutWrongSums(hierarchy)) ? all : NONE;
-            case PARTS -> withoutParts(hierarchy, frame, doubts);
+            case SUMS, HEADINGS -> decisions.policy().asksAboutContent() || decisions.confirms(asked) ? all : NONE;
+            case OTHER_FIGURES -> decisions.confirms(asked) ? all : NONE;
+            case HIGHLIGHTED ->
+                decisions.confirms(LineQuestions.leaveOut(Lines.HIGHLIGHTED, frame.scope(), marked, Advice.KEEP))
+                        ? all
+                        : NONE;
+            case WRONG_SUMS -> decisions.confirms(aboutWrongSums(hierarchy)) ? all : NONE;
+            case PARTS -> withoutParts(hierarchy, frame, decisions);
             case ROWS -> NONE;
         };
     }
 
-    /** Recommends keeping the lines. */
-    private static Question aboutHighlighted(Frame frame, Message text) {
-        List<Choice> choices = new ArrayList<>(Doubts.choices());
-        Collections.swap(choices, 0, 1);
-        return new Question(Question.Kind.SECOND_TABLE, "highlighted", frame.scope(), text, choices);
-    }
-
-    /** As with any total that disagrees, the answer holds only for this file. */
     private static Question aboutWrongSums(Hierarchy hierarchy) {
         List<Line> heads = hierarchy.unequal().stream().map(Group::head).toList();
-        return new Question(
-                Question.Kind.TOTAL,
-                String.valueOf(heads.get(0).number()),
-                Decisions.scope(heads.stream()
+        return LineQuestions.wrongSums(
+                heads.get(0).number(),
+                heads.stream()
                         .map(head -> head.label() + Arrays.toString(head.values()))
-                        .toList()),
-                Message.of("look.wrong-sums").with("lines", Doubts.named(heads)),
-                Doubts.choices());
+                        .toList(),
+                Figures.named(heads),
+                Advice.LEAVE_OUT);
     }
 
-    private static GroupLines withoutParts(Hierarchy hierarchy, Frame frame, Doubts doubts)
+    private static GroupLines withoutParts(Hierarchy hierarchy, Frame frame, Decisions decisions)
             throws UnreadableFileException {
         List<Line> parts = hierarchy.unequal().stream()
                 .flatMap(group -> group.inside().stream())
                 .distinct()
                 .toList();
-        if (!doubts.leavesOut("parts", frame, Message.of("look.parts").with("lines", Doubts.named(parts)))) {
+        if (!decisions.confirms(
+                LineQuestions.leaveOut(Lines.PARTS, frame.scope(), Figures.named(parts), Advice.LEAVE_OUT))) {
             return NONE;
         }
         Set<Long> others = Stream.concat(

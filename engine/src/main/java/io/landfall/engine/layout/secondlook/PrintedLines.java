@@ -11,6 +11,9 @@ import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.PageBreaks;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.Advice;
+import io.landfall.engine.question.LineQuestions;
+import io.landfall.engine.question.LineQuestions.Lines;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -27,19 +30,19 @@ final class PrintedLines {
 
     private PrintedLines() {}
 
-    static PrintedLines settle(Grid body, Frame frame, RowShape shape, Doubts doubts) throws IOException {
+    static PrintedLines settle(Grid body, Frame frame, RowShape shape, Decisions decisions) throws IOException {
         PrintedLines printed = new PrintedLines();
         List<PageBreaks.Found> breaks = PageBreaks.find(body, frame, shape);
         List<Row> between = breaks.stream().map(PageBreaks.Found::row).toList();
         if (!breaks.isEmpty()
-                && (doubts.asks()
-                        || doubts.leavesOut(
-                                "pages", frame, Message.of("printed.pages").with("lines", named(between))))) {
+                && (decisions.policy().asksAboutContent()
+                        || decisions.confirms(LineQuestions.leaveOut(
+                                Lines.PAGES, frame.scope(), named(between), Advice.LEAVE_OUT)))) {
             printed.breaks = breaks;
             between.forEach(row -> printed.lines.add(row.line()));
         }
         List<Row> continued = ContinuedLines.find(printed.without(body), frame, shape, printed.lines);
-        if (!continued.isEmpty() && doubts.confirms(question(continued, frame))) {
+        if (!continued.isEmpty() && decisions.confirms(question(continued, frame))) {
             printed.continued = continued;
             continued.forEach(row -> printed.lines.add(row.line()));
         }

@@ -3,6 +3,7 @@ package io.landfall.engine.layout.secondlook;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import java.io.IOException;
@@ -21,7 +22,7 @@ public final class RepeatedEntries {
     /** Files repeat each other if they share one row in so many. */
     private static final int SHARE = 10;
 
-    private final Doubts doubts;
+    private final Decisions decisions;
 
     /** By the hash of a row, the oldest first. */
     private final Map<Long, Seen> seen = new LinkedHashMap<>();
@@ -31,8 +32,8 @@ public final class RepeatedEntries {
     private record Seen(String file, int rows) {}
 
     /** For one zip. */
-    public RepeatedEntries(Doubts doubts) {
-        this.doubts = doubts;
+    public RepeatedEntries(Decisions decisions) {
+        this.decisions = decisions;
     }
 
     /** Compares the first rows of a table with those of the files before it that are of its kind. */
@@ -66,11 +67,11 @@ public final class RepeatedEntries {
 
     private void ask(String file, String other) throws IOException {
         isDecided = true;
-        doubts.recommendRefusal(
+        decisions.confirms(LineQuestions.unreadable(
                 Question.Kind.SECOND_TABLE,
                 "zip",
                 "repeats",
-                Message.of("look.zip").with("file", Decisions.shown(file)).with("other", Decisions.shown(other)));
+                Message.of("look.zip").with("file", Decisions.shown(file)).with("other", Decisions.shown(other))));
     }
 
     private static long hash(Row row) {

@@ -10,6 +10,9 @@ import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.secondlook.Figures.Line;
+import io.landfall.engine.question.Advice;
+import io.landfall.engine.question.LineQuestions;
+import io.landfall.engine.question.LineQuestions.Lines;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -38,7 +41,7 @@ public final class SecondLook {
 
     private final Frame frame;
     private final RowShape shape;
-    private final Doubts doubts;
+    private final Decisions decisions;
     private final MarkedRows marked;
     private final Figures figures;
     private final LastBlock block;
@@ -52,11 +55,11 @@ public final class SecondLook {
     private long rows;
     private Row lastRow = new Row(0, List.of());
 
-    private SecondLook(Frame frame, RowShape shape, Doubts doubts, MarkedRows marked) {
+    private SecondLook(Frame frame, RowShape shape, Decisions decisions, MarkedRows marked) {
         this.marked = marked;
         this.frame = frame;
         this.shape = shape;
-        this.doubts = doubts;
+        this.decisions = decisions;
         this.figures = new Figures(frame, shape);
         this.block = new LastBlock(shape, figures);
         this.sparse = new SparseLines(shape, figures);
@@ -64,16 +67,16 @@ public final class SecondLook {
 
     /** Sorts the records below a header into rows and lines that are left out. The lines of a fixed form stay, and raise no doubt. */
     public static BodyRows.Sorted sort(
-            Grid whole, Frame frame, RowShape shape, Doubts doubts, boolean sampled, Set<Long> formLines)
+            Grid whole, Frame frame, RowShape shape, Decisions decisions, boolean sampled, Set<Long> formLines)
             throws IOException {
-        MarkedRows marked = MarkedRows.of(whole, frame, doubts.decisions());
-        PrintedLines printed = PrintedLines.settle(marked.others(whole), frame, shape, doubts);
+        MarkedRows marked = MarkedRows.of(whole, frame, decisions);
+        PrintedLines printed = PrintedLines.settle(marked.others(whole), frame, shape, decisions);
         Grid body = printed.without(whole);
-        SecondLook look = new SecondLook(frame, shape, doubts, marked);
-        Decisions provisional = doubts.decisions().provisional();
+        SecondLook look = new SecondLook(frame, shape, decisions, marked);
+        Decisions provisional = decisions.provisional();
         BodyRows.Sorted sorted = look.watch(body, provisional, sampled, formLines);
         if (!sampled && look.mayMissSum()) {
-            look = new SecondLook(frame, shape, doubts, marked);
+            look = new SecondLook(frame, shape, decisions, marked);
             look.limit = MAX_ROWS;
             sorted = look.watch(body, provisional, sampled, formLines);
         }
@@ -86,18 +89,17 @@ public final class SecondLook {
                     body,
                     frame,
                     shape,
-                    doubts.decisions(),
+                    decisions,
                     sampled,
                     new BodyRows.Review(
                             look.leftOut,
                             line -> marked.isData(line) || formLines.contains(line),
                             row -> {},
-                            row -> {},
-                            doubts.asks()));
+                            row -> {}));
         }
         printed.addTo(sorted.account());
         sorted.account().groups(look.levels);
-        marked.finish(whole, shape, sorted.account(), doubts.decisions());
+        marked.finish(whole, shape, sorted.account(), decisions);
         return sorted;
     }
 
@@ -113,8 +115,7 @@ public final class SecondLook {
                         marked.leftOut(),
                         line -> marked.isData(line) || formLines.contains(line),
                         this::add,
-                        this::addGroup,
-                        doubts.asks()));
+                        this::addGroup));
     }
 
     /** Whether a row may be the sum of more rows than were collected. */
@@ -184,18 +185,20 @@ public final class SecondLook {
     private void judgeSparseLines() throws UnreadableFileException {
         List<Line> headings = remaining(headings());
         if (!headings.isEmpty()
-                && doubts.leavesOut(
-                        "headings", frame, Message.of("look.headings").with("lines", Doubts.named(headings)))) {
+                && decisions.confirms(LineQuestions.leaveOut(
+                        Lines.HEADINGS, frame.scope(), Figures.named(headings), Advice.LEAVE_OUT))) {
             leaveOut(headings, LeftOut.Kind.GROUP_HEADING);
         }
         List<Line> closing = remaining(sparse.closing());
         if (!closing.isEmpty()
-                && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(closing)))) {
+                && decisions.confirms(
+                        LineQuestions.leaveOut(Lines.BLOCK, frame.scope(), Figures.named(closing), Advice.LEAVE_OUT))) {
             leaveOut(closing, LeftOut.Kind.FOOTER);
         }
         List<Line> zeros = remaining(sparse.zeros());
         if (!zeros.isEmpty()
-                && doubts.leavesOut("blank", frame, Message.of("look.blank").with("lines", Doubts.named(zeros)))) {
+                && decisions.confirms(
+                        LineQuestions.leaveOut(Lines.BLANK, frame.scope(), Figures.named(zeros), Advice.LEAVE_OUT))) {
             leaveOut(zeros, LeftOut.Kind.FOOTER);
         }
     }
@@ -221,11 +224,13 @@ public final class SecondLook {
         List<Line> likely = block.likely(last, lines, isCut);
         List<Line> others = last.subList(0, last.size() - likely.size());
         if (!likely.isEmpty()
-                && doubts.leavesOut("block", frame, Message.of("look.block").with("lines", Doubts.named(likely)))) {
+                && decisions.confirms(
+                        LineQuestions.leaveOut(Lines.BLOCK, frame.scope(), Figures.named(likely), Advice.LEAVE_OUT))) {
             leaveOut(likely, LeftOut.Kind.FOOTER);
         }
         if (!others.isEmpty()
-                && doubts.leavesOutRows("names", frame, Message.of("look.names").with("lines", Doubts.named(others)))) {
+                && decisions.confirms(
+                        LineQuestions.leaveOut(Lines.NAMES, frame.scope(), Figures.named(others), Advice.KEEP))) {
             leaveOut(others, LeftOut.Kind.FOOTER);
         }
     }
@@ -235,10 +240,10 @@ public final class SecondLook {
         if (found.lines().isEmpty()) {
             return;
         }
-        Message named = Doubts.named(found.lines());
+        Message named = Figures.named(found.lines());
         boolean areLeftOut = found.areRates()
-                ? doubts.leavesOutRows("rates", frame, Message.of("look.rates").with("lines", named))
-                : doubts.leavesOut("parts", frame, Message.of("look.parts").with("lines", named));
+                ? decisions.confirms(LineQuestions.leaveOut(Lines.RATES, frame.scope(), named, Advice.KEEP))
+                : decisions.confirms(LineQuestions.leaveOut(Lines.PARTS, frame.scope(), named, Advice.LEAVE_OUT));
         if (areLeftOut) {
             leaveOut(found.lines(), LeftOut.Kind.FOOTER);
         }
@@ -248,7 +253,7 @@ public final class SecondLook {
         lines.sort(Comparator.comparingLong(Line::number));
         judgeParts();
         GroupLines found =
-                marked.hasGroups() ? new GroupLines(List.of(), List.of()) : GroupLines.settle(lines, frame, doubts);
+                marked.hasGroups() ? new GroupLines(List.of(), List.of()) : GroupLines.settle(lines, frame, decisions);
         levels = Group.notation(found.groups());
         List<Line> heads = found.groups().stream().map(Group::head).toList();
         if (!found.parts().isEmpty() || !heads.stream().allMatch(Line::isGroup)) {
@@ -265,13 +270,14 @@ public final class SecondLook {
     private void judgeSums() throws UnreadableFileException {
         List<Line> sums = SumRows.among(lines);
         if (!sums.isEmpty()
-                && doubts.leavesOut("sums", frame, Message.of("look.sums").with("lines", Doubts.named(sums)))) {
+                && decisions.confirms(
+                        LineQuestions.leaveOut(Lines.SUMS, frame.scope(), Figures.named(sums), Advice.LEAVE_OUT))) {
             leaveOut(sums, LeftOut.Kind.SUBTOTAL);
         }
     }
 
     private void refuse(String subject, Message text) throws UnreadableFileException {
-        doubts.recommendRefusal(Question.Kind.SECOND_TABLE, subject, frame.scope(), text);
+        decisions.confirms(LineQuestions.unreadable(Question.Kind.SECOND_TABLE, subject, frame.scope(), text));
     }
 
     private void leaveOut(List<Line> others, LeftOut.Kind kind) {

@@ -8,6 +8,7 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.SkippedLines;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
@@ -36,14 +37,14 @@ public final class ShownCurrencies {
                             .map(Vocabulary::currency)
                             .noneMatch(currencies::contains)) {
                 Column column = terms.contract().columns().get(columnOfField[field]);
-                Doubts.of(terms)
-                        .recommendRefusal(
+                terms.decisions()
+                        .confirms(LineQuestions.unreadable(
                                 Question.Kind.UNIT,
                                 column.name(),
                                 frame.scope(),
                                 Message.of("look.currencies")
                                         .with("column", Decisions.shown(column.source()))
-                                        .with("currencies", currencies));
+                                        .with("currencies", currencies)));
             }
         }
     }

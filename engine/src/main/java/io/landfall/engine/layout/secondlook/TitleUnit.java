@@ -8,6 +8,7 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.header.TitleParameters;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.source.UnreadableFileException;
@@ -104,10 +105,10 @@ public record TitleUnit(String text, String scale, String measure) {
         TitleUnit unit = found.get();
         Optional<TitleUnit> declared = declared(terms.contract());
         if (declared.map(unit::differsFrom)
-                .orElseGet(() -> Doubts.of(terms).asks()
+                .orElseGet(() -> terms.decisions().policy().asksAboutContent()
                         && !unit.isScaleOf(terms.contract().columns()))) {
-            Doubts.of(terms)
-                    .recommendRefusal(
+            terms.decisions()
+                    .confirms(LineQuestions.unreadable(
                             Question.Kind.UNIT,
                             "",
                             Decisions.scope(List.of(unit.scale(), unit.measure())),
@@ -115,7 +116,7 @@ public record TitleUnit(String text, String scale, String measure) {
                                     ? Message.of("look.unit")
                                             .with("found", Decisions.shown(unit.text()))
                                             .with("unit", declared.get().text())
-                                    : Message.of("look.scale").with("found", Decisions.shown(unit.text())));
+                                    : Message.of("look.scale").with("found", Decisions.shown(unit.text()))));
         }
     }
 

@@ -73,7 +73,7 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
         if (found.isPresent()) {
             Sign sign = found.get();
             Choice keep = new Choice(Totals.KEEP, Message.of("look.as-it-is"));
-            Doubts.of(terms)
+            terms.decisions()
                     .confirms(new Question(
                             Question.Kind.SECOND_TABLE,
                             sign.subject(),

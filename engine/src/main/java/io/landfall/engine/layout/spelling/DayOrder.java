@@ -91,7 +91,7 @@ public final class DayOrder {
                     .findFirst()
                     .filter(any -> ofFile.size() == 1
                             && !column.hasDots()
-                            && !(decisions.neverWaits() && declared.isPresent()));
+                            && !(decisions.policy().neverWaits() && declared.isPresent()));
             Optional<DateOrder> known =
                     inHeader(header).or(() -> neighbours).or(() -> expected).filter(orders::contains);
             if (known.isPresent()) {

@@ -77,7 +77,8 @@ public final class DecimalSign {
 
     private Question question(String header, String example) {
         WrittenNumber number = WrittenNumber.of(example).orElseThrow();
-        List<Choice> choices = (prefersPoint || !(example.contains(",") || decisions.neverWaits())
+        List<Choice> choices = (prefersPoint
+                                || !(example.contains(",") || decisions.policy().neverWaits())
                         ? Stream.of(".", ",")
                         : Stream.of(",", "."))
                 .map(sign -> {

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Spelling.DateOrder;
@@ -48,7 +49,7 @@ final class GrowingTypes {
 
     /** In a key, or in a column with a pattern or a list of values, another kind of value is a mistake. */
     private boolean mayWiden(Column column) {
-        return Growth.isAllowedBy(contract)
+        return DoubtPolicy.of(contract).grows()
                 && column.pattern().isEmpty()
                 && column.allowed().isEmpty()
                 && contract.reading().hasField(column)
@@ -86,7 +87,7 @@ final class GrowingTypes {
 
     /** Senders may each have their own order, so only a dataset without them learns one. */
     private void learn(ColumnEvidence evidence, DateOrder order, String format) {
-        if (!Growth.isAllowedBy(contract)
+        if (!DoubtPolicy.of(contract).grows()
                 || !contract.senders().all().isEmpty()
                 || order == DateOrder.YMD
                 || evidence.cells.has(CellType.DATE)) {

@@ -2,7 +2,7 @@ package io.landfall.engine.layout.spelling;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.value.TimeTypes;
@@ -35,7 +35,7 @@ public final class PathOrder {
 
     static Optional<Column> column(DatasetContract contract) {
         return contract.columns().stream()
-                .filter(each -> Growth.isAllowedBy(contract) && CellKind.of(each.type()) == CellKind.TIME)
+                .filter(each -> DoubtPolicy.of(contract).grows() && CellKind.of(each.type()) == CellKind.TIME)
                 .filter(each ->
                         contract.overview().time().map(each.name()::equals).orElse(true))
                 .findFirst()

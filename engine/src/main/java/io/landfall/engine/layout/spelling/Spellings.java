@@ -3,9 +3,8 @@ package io.landfall.engine.layout.spelling;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.ReadingRules.Mode;
 import io.landfall.contract.dataset.ReadingRules.Percent;
-import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
@@ -71,8 +70,8 @@ public final class Spellings {
                     any -> new ColumnEvidence(
                             column,
                             terms.declared().apply(column),
-                            !decisions.neverWaits(),
-                            Growth.isAllowedBy(contract)));
+                            !decisions.policy().neverWaits(),
+                            DoubtPolicy.of(contract).grows()));
         }
     }
 
@@ -142,14 +141,15 @@ public final class Spellings {
         String declared = String.valueOf(contract.csv().decimalSeparator());
         boolean holds = holds(Question.Kind.DECIMAL) && evidence.isDeclared(numbers.ambiguous());
         // A stray value must not change what release 1.0 stored of the others.
-        String sign = holds && decisions.neverWaits() && evidence.hasFewOthers()
+        String sign = holds && decisions.policy().neverWaits() && evidence.hasFewOthers()
                 ? declared
                 : column.type() instanceof ColumnType.Int64
                         ? signs.ofIntegers(numbers, column.source(), holds ? declared : "")
                         : signs.of(numbers, column.source(), holds ? declared : "");
         growing.ofNumbers(evidence, sign.isEmpty() ? declared : sign);
         boolean hasPercentCells = evidence.cells.has(CellType.PERCENT)
-                && (!decisions.neverWaits() || contract.reading().percents().containsKey(column.name()));
+                && (!decisions.policy().neverWaits()
+                        || contract.reading().percents().containsKey(column.name()));
         if (!hasPercentCells
                 && !evidence.hasOthers()
                 && evidence.missing.isEmpty()
@@ -163,7 +163,7 @@ public final class Spellings {
         if (hasPercentCells || !numbers.percent().isEmpty()) {
             traits.add(percent(evidence));
         }
-        if (contract.reading().mode() == Mode.ASK && column.type() instanceof ColumnType.Decimal) {
+        if (DoubtPolicy.of(contract).findsLayout() && column.type() instanceof ColumnType.Decimal) {
             traits.add(Trait.BINARY_NOISE);
         }
         return Optional.of(new Spelling(
@@ -220,7 +220,9 @@ public final class Spellings {
             return scale == Percent.FRACTION ? Trait.PERCENT_FRACTION : Trait.PERCENT_POINTS;
         }
         boolean hasCells = evidence.cells.has(CellType.PERCENT);
-        if (hasCells && contract.format().hasSheets() && contract.reading().mode() == Mode.COMPATIBLE) {
+        if (hasCells
+                && contract.format().hasSheets()
+                && DoubtPolicy.of(contract).prefersDeclared()) {
             return Trait.PERCENT_FRACTION;
         }
         if (!hasCells
@@ -247,12 +249,15 @@ public final class Spellings {
         }
         Column column = evidence.column;
         String format = TimeTypes.format(column.type());
-        if (!evidence.hasOthers() && evidence.missing.isEmpty() && decisions.neverWaits()) {
+        if (!evidence.hasOthers()
+                && evidence.missing.isEmpty()
+                && decisions.policy().neverWaits()) {
             return Optional.empty();
         }
         Optional<DateOrder> declared = DayOrder.ofFormats(
                 format,
-                one -> evidence.declaresOrder() || (Growth.isAllowedBy(contract) && evidence.times.hasShapeOf(one)));
+                one -> evidence.declaresOrder()
+                        || (DoubtPolicy.of(contract).grows() && evidence.times.hasShapeOf(one)));
         Optional<DateOrder> order = order(evidence, orders, declared.filter(any -> holds(Question.Kind.DATE_ORDER)));
         growing.ofTimes(evidence, order);
         boolean isReordered = declared.isPresent() && !order.equals(declared);

@@ -3,6 +3,7 @@ package io.landfall.job.control.files;
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -88,8 +89,8 @@ public final class ReprocessFiles implements Handler {
             plan.addNamed(chosen.dataset(), chosen.fileId().get());
             return plan.build();
         }
-        boolean mayHaveStarted =
-                chosen.older() && (chosen.withFailed() || contract.series().isPresent());
+        boolean mayHaveStarted = chosen.older()
+                && (chosen.withFailed() || DoubtPolicy.of(contract).rereadsStoredFiles());
         for (ChosenFiles.Chosen file : chosen.find(new KnownFiles(hdfs), contracts)) {
             if (!(mayHaveStarted && isUnderway(chosen.dataset(), file.file().path()))) {
                 plan.add(file);

@@ -4,7 +4,7 @@ import io.landfall.contract.answer.LastingAnswers.Lasting;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Glob;
 import io.landfall.engine.inspection.InspectContent;
@@ -72,7 +72,7 @@ public final class IncludeFiles implements Handler {
             throw new RefusedException(Message.of("command.include.matches").with("file", shown));
         }
         FileFormat format = format(contract, name);
-        if (contract.reading().mode() == Mode.STRICT
+        if (DoubtPolicy.of(contract).isStrict()
                 && format != contract.format()
                 && !JSON.containsAll(List.of(format, contract.format()))) {
             throw new RefusedException(Message.of("command.include.strict")

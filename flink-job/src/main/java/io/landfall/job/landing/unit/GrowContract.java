@@ -9,6 +9,7 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
@@ -73,7 +74,7 @@ final class GrowContract {
         if (!needs.isEmpty() && TotalRules.of(contract).form().isPresent()) {
             postponeSimilarSenders(needs);
         }
-        if (!Growth.isAllowedBy(contract) || (needs.isEmpty() && !asks) || ++rounds > MAX_ROUNDS) {
+        if (!DoubtPolicy.of(contract).grows() || (needs.isEmpty() && !asks) || ++rounds > MAX_ROUNDS) {
             return Optional.empty();
         }
         // A newer contract may have what these files need, or what they ask.
