@@ -6,6 +6,7 @@
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.totals.KeptTotals
 @import io.landfall.contract.dataset.DatasetContract
+@import io.landfall.engine.preview.ZoneRequest
 @import java.util.List
 @import java.util.Optional
 @param Texts texts
@@ -33,6 +34,7 @@
     @for(var remark : table.remarks().all())<p class="message warning"><bdi>${texts.said(remark)}</bdi></p>@endfor
     @for(var hint : table.totals().summed().hints())<p class="hint"><bdi>${texts.said(hint)}</bdi></p>@endfor
   @endif
+  @if(ZoneRequest.of(contract).isPresent())<div id="zone" data-load="${home}/zone"></div>@endif
   @if(known.isPresent())@template.dataset.lag(texts, known.get())@endif
   <p class="links" id="to-senders">
     @if(!contract.senders().all().isEmpty())

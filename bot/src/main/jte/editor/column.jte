@@ -19,6 +19,7 @@
         <label data-for="integer|decimal|number|date|time">${form.label(limit)}<input type="text" data-set="${limit.word()}" value="${form.text(name, limit)}"></label>
       @endfor
       <label data-for="date|time">${form.label(Attribute.FORMAT)}<input type="text" data-set="format" value="${form.text(name, Attribute.FORMAT)}" maxlength="200"></label>
+      <label data-for="timestamp">${form.label(Attribute.ZONE)}<input type="text" data-set="zone" value="${form.text(name, Attribute.ZONE)}" maxlength="60"></label>
       <label data-for="string|integer">${form.label(Attribute.ALLOWED)}<textarea data-set="allowed" placeholder="${texts.get("editor.lines")}">${form.lines(name, Attribute.ALLOWED)}</textarea></label>
     @endif
     <label hidden="${isComputed}">${form.label(Attribute.ALIASES)}<textarea data-set="aliases" placeholder="${texts.get("editor.lines")}">${form.lines(name, Attribute.ALIASES)}</textarea></label>

@@ -28,6 +28,7 @@ import io.landfall.bot.manual.ManualPages;
 import io.landfall.bot.overview.FindNeeds;
 import io.landfall.bot.overview.HomePage;
 import io.landfall.bot.overview.OverviewPages;
+import io.landfall.bot.overview.ZoneNotices;
 import io.landfall.bot.period.PeriodPages;
 import io.landfall.bot.picture.PicturePages;
 import io.landfall.bot.question.QuestionPages;
@@ -76,6 +77,7 @@ final class WebFeatures {
                 new RejectPages(parts.database, parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
                 new SheetPages(parts.database, parts.files, parts.hdfs, parts.inbox, parts.worker, parts.webCommands),
                 new CellPages(parts.datasets, parts.histories, parts.workerAnswers, parts.webCommands),
+                new ZoneNotices(parts.datasets, parts.histories, parts.workerAnswers),
                 this::addLinks,
                 new HistoryPages(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
                 new PeriodPages(

@@ -2,11 +2,15 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Edit;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.ExcusedPeriods;
+import io.landfall.engine.preview.ZoneRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +18,7 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +51,26 @@ class OverviewTest {
             offices.look();
             assertThat(offices.commands())
                     .containsExactly(new Command("attribute", Map.of("dataset", Offices.DATASET), "schedule"));
+        }
+    }
+
+    @Test
+    void namesTheZoneOfItsMonthsAndOffersThatOfTheFiles() throws Exception {
+        String zoned = "Type: timestamp, logicalTypeOptions: {format: 'yyyy-MM-dd HH:mmXXX'}";
+        try (Offices offices = new Offices(folder, Offices.CONTRACT.replace("Type: date", zoned))) {
+            ZoneRequest.Notice notice = new ZoneRequest.Notice(
+                    Message.text("Two rows move."),
+                    Optional.of(Edit.of("day", Attribute.ZONE, "+03:00")),
+                    Edit.of("day", Attribute.ZONE, "UTC"));
+            offices.lone.worker.answer(ZoneRequest.class, any -> new ZoneRequest.Found(Optional.of(notice)));
+            offices.store("a.csv", "North", "2026-02-10", 1, 1);
+
+            assertThat(offices.overview()).containsOnlyOnce("Days and months are in the time zone UTC.");
+            assertThat(offices.ask("GET", Offices.PAGE + "/overview", "").body())
+                    .contains(Offices.PAGE + "/zone");
+            assertThat(offices.ask("GET", Offices.PAGE + "/zone", "").body().replace("&#34;", "'"))
+                    .contains(
+                            "Two rows move.", "Use +03:00", "Keep UTC", "[{'column':'day','set':'zone','to':'+03:00'");
         }
     }
 

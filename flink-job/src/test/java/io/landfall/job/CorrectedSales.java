@@ -46,7 +46,7 @@ final class CorrectedSales implements AutoCloseable {
               - name: rows
                 properties:
                   - {name: id, logicalType: integer, primaryKey: %s}
-                  - {name: day, logicalType: date}
+                  - {name: day, logicalType: %s}
                   - {name: city, logicalType: string}
                   - {name: amount, logicalType: number, logicalTypeOptions: {minimum: 0}}
             """;
@@ -61,12 +61,17 @@ final class CorrectedSales implements AutoCloseable {
     }
 
     CorrectedSales(Path scratch, String series, boolean hasKey, String format) throws IOException {
+        this(scratch, series, hasKey, format, "date");
+    }
+
+    CorrectedSales(Path scratch, String series, boolean hasKey, String format, String typeOfDay) throws IOException {
         this.folder = Files.createDirectory(scratch.resolve("folder"));
         this.job = new DirectJob(folder, scratch, Progress.NONE);
         String contract = CONTRACT.formatted(
                 ", {property: landfall.format, value: " + format + "}"
                         + (series.isEmpty() ? "" : ", {property: landfall.series, value: " + series + "}"),
-                hasKey);
+                hasKey,
+                typeOfDay);
         job.apply(new ContractReader.Document("sales.odcs.yaml", contract.getBytes(StandardCharsets.UTF_8)));
     }
 

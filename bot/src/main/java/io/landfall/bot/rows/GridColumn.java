@@ -8,9 +8,9 @@ import io.landfall.bot.totals.PublishedTable;
 import io.landfall.bot.totals.Queries;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.ZoneNames;
 import java.sql.SQLException;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -53,7 +53,7 @@ public record GridColumn(Field field, String exact, String value, Field.Kind sho
         }
         ZoneId zone = table.rules().zoneOf(field.name());
         String local = "(" + exact + RowsDatabase.inZone(zone) + ")";
-        String title = field.title() + " (" + (zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId()) + ")";
+        String title = ZoneNames.titled(field.title(), zone);
         return new GridColumn(
                 new Field(field.name(), title, Field.Kind.TIMESTAMP, local), exact, local, Field.Kind.TIMESTAMP);
     }

@@ -4,6 +4,7 @@ import io.landfall.bot.selection.RowSelection;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.total.UnitTotals;
 import java.math.BigDecimal;
@@ -134,6 +135,7 @@ public final class Summed {
         if (rules.isSnapshots()) {
             hints.add(Message.of("totals.snapshots"));
         }
+        rules.zoneOfRows().map(ZoneNames::beside).ifPresent(hints::add);
         if (rules.form().isPresent()) {
             hints.add(Message.of("lines.hint"));
         } else if (units.isMixed()) {

@@ -107,6 +107,7 @@ final class CombineFolder {
                 String dataset = contract.dataset();
                 History history = History.read(job.store(), dataset);
                 remarks.add(history.state(), new Ledger(job.store()).newest(dataset));
+                remarks.addZone(contract, job.store());
                 Path file = tables.isEmpty() ? out : WriteTable.beside(out, dataset);
                 checkReplaceable(file);
                 checkReplaceable(WriteTable.beside(file, "rejected"));

@@ -1,5 +1,7 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Place;
@@ -9,10 +11,14 @@ import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.draft.FileKind;
+import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.preview.ZoneRequest;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -58,6 +64,26 @@ final class Remarks {
     private static String series(String path) {
         String stem = FileDates.withoutPeriods(FileKind.stem(path));
         return stem.chars().anyMatch(Character::isLetter) ? stem : FileDates.withoutPeriods(path);
+    }
+
+    /** Adds the notice on offsets that disagree with the zone of a dataset, under the name of its contract. */
+    void addZone(DatasetContract contract, Hdfs store) throws IOException {
+        Optional<ZoneRequest> request = ZoneRequest.of(contract);
+        if (request.isEmpty()) {
+            return;
+        }
+        request.get().carryOut(store).notice().ifPresent(notice -> {
+            String name = contract.dataset() + ContractReader.SUFFIX;
+            String text = notice.text().english();
+            notice.change()
+                    .ifPresentOrElse(
+                            change -> warnings.put(
+                                    name,
+                                    text + " For that, add defaultTimezone: \"" + change.text()
+                                            + "\" to its logicalTypeOptions; \""
+                                            + notice.keep().text() + "\" keeps the months as they are"),
+                            () -> notes.put(name, List.of(text)));
+        });
     }
 
     /** Adds the files of a dataset. */

@@ -3,6 +3,8 @@ package io.landfall.cli.combine;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.json.Json;
 import io.landfall.engine.history.rows.Figure;
 import io.landfall.engine.storage.JoinedColumn;
@@ -47,6 +49,12 @@ final class ResultJson {
                 .put("file", table.file().toString())
                 .put("files", table.files())
                 .put("rows", table.rows())
+                .put(
+                        "zone",
+                        TotalRules.of(table.contract())
+                                .zoneOfRows()
+                                .map(ZoneNames::shown)
+                                .orElse(null))
                 .put("rejected", table.rejected())
                 .put(
                         "rejectedFile",

@@ -6,6 +6,7 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Terminal;
@@ -106,6 +107,9 @@ final class Summary {
             terminal.say("The totals add up " + count(senders.size(), "sender") + ": "
                     + Terminal.plain(Phrases.first(senders, MAX_REMARKS).english()) + ".");
         }
+        TotalRules.of(contract)
+                .zoneOfRows()
+                .ifPresent(zone -> terminal.say(ZoneNames.beside(zone).english()));
         terminal.say("");
         if (isForm && !table.figures().isEmpty()) {
             table.months().keySet().forEach(month -> printLines(table, month));

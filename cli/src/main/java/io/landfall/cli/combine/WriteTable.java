@@ -9,6 +9,7 @@ import io.landfall.engine.history.rows.Figure;
 import io.landfall.engine.history.rows.MonthTotals;
 import io.landfall.engine.storage.CountingFile;
 import io.landfall.engine.storage.JoinParts;
+import io.landfall.engine.storage.JoinedColumn;
 import io.landfall.job.direct.DirectJob;
 import io.landfall.publish.table.AnswerFile;
 import io.landfall.publish.targets.Queries;
@@ -19,7 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
@@ -77,10 +80,14 @@ final class WriteTable {
         } else {
             Path joined = scratch.folder().resolve(contract.dataset() + ".parquet");
             join(parts, table, joined);
-            convert(file, "Rows", duckdb -> inOrder(duckdb, joined, counting, parts.isInOrder()));
+            Map<String, ZoneId> zones = parts.columns().stream()
+                    .collect(Collectors.toMap(
+                            JoinedColumn::header,
+                            column -> TotalRules.of(contract).zoneOf(column.name())));
+            convert(file, "Rows", zones, duckdb -> inOrder(duckdb, joined, counting, parts.isInOrder()));
         }
         if (table.rejected() > 0) {
-            convert(table.rejectedFile(), "Rejected", duckdb -> rejected(duckdb, contract, counting));
+            convert(table.rejectedFile(), "Rejected", Map.of(), duckdb -> rejected(duckdb, contract, counting));
         } else if (EarlierResults.is(table.rejectedFile())) {
             Files.delete(table.rejectedFile());
         }
@@ -146,10 +153,11 @@ final class WriteTable {
         String query(Connection duckdb) throws SQLException;
     }
 
-    private void convert(Path file, String sheet, Rows rows) throws IOException, SQLException {
+    private void convert(Path file, String sheet, Map<String, ZoneId> zones, Rows rows)
+            throws IOException, SQLException {
         try (Connection duckdb = QueryFile.duckdb(scratch.folder().resolve("spill"))) {
             String query = rows.query(duckdb);
-            scratch.replace(file, part -> QueryFile.write(duckdb, query, part, AnswerFile.kind(file), sheet));
+            scratch.replace(file, part -> QueryFile.write(duckdb, query, part, AnswerFile.kind(file), sheet, zones));
         }
     }
 }

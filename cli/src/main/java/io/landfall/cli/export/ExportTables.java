@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -57,7 +58,7 @@ final class ExportTables {
     /** Writes lines whose columns are declared as in SQL. */
     void list(String name, String columns, List<List<?>> lines) throws IOException, SQLException {
         create(name, columns, lines);
-        write(name, "FROM " + name);
+        write(name, "FROM " + name, Map.of());
     }
 
     private void create(String name, String columns, List<List<?>> lines) throws SQLException {
@@ -70,7 +71,7 @@ final class ExportTables {
     /** Writes the rows that count, and the rejected rows and further tables of their files. Returns how many count. */
     long rows(DatasetContract contract, DatasetState state, Map<String, LedgerEntry> entries)
             throws IOException, InterruptedException, SQLException {
-        ZoneId zone = TotalRules.of(contract).zone();
+        TotalRules rules = TotalRules.of(contract);
         List<List<?>> lines = new ArrayList<>();
         Map<String, Set<String>> parts = new TreeMap<>();
         for (Version version : state.counting()) {
@@ -79,7 +80,7 @@ final class ExportTables {
                     contract.senders().nameOf(version.sender()),
                     version.name(),
                     version.id(),
-                    version.date(zone).toLocalDate().toString()));
+                    rules.day(version).toString()));
             for (Part.Kind kind : List.of(Part.Kind.CURATED, Part.Kind.QUARANTINE, Part.Kind.TABLE)) {
                 Objects.requireNonNull(entries.get(version.id()))
                         .parts(kind)
@@ -95,16 +96,16 @@ final class ExportTables {
                 case "rows" -> {
                     String current = current(contract, state, stored);
                     count = count(current);
-                    write("rows", select(current, contract::titleOf));
+                    writeRows("rows", current, contract::titleOf, rules);
                 }
                 case "rejected" ->
-                    write(
+                    writeRows(
                             "rejected",
-                            select(
-                                    "(SELECT line, \"column\", value, reason, raw AS record, _file_id, _generation, _row FROM "
-                                            + stored + ")",
-                                    name -> name));
-                default -> write(table.getKey(), select(stored, name -> name));
+                            "(SELECT line, \"column\", value, reason, raw AS record, _file_id, _generation, _row FROM "
+                                    + stored + ")",
+                            name -> name,
+                            rules);
+                default -> writeRows(table.getKey(), stored, name -> name, rules);
             }
         }
         return count;
@@ -153,8 +154,10 @@ final class ExportTables {
                 .get(0);
     }
 
-    /** With people's headers, each of them once, and the origin of each row. */
-    private String select(String rows, UnaryOperator<String> titles) throws SQLException {
+    /** Writes rows with people's headers, each of them once, and the origin of each row. */
+    private void writeRows(String table, String rows, UnaryOperator<String> titles, TotalRules rules)
+            throws IOException, SQLException {
+        Map<String, ZoneId> zones = new HashMap<>();
         Set<String> names = QueryFile.types(duckdb, rows).keySet();
         Set<String> taken = new HashSet<>(ORIGIN);
         List<String> cells = new ArrayList<>();
@@ -165,17 +168,21 @@ final class ExportTables {
             for (int number = 2; !taken.add(header.toLowerCase(Locale.ROOT)); number++) {
                 header = title + " " + number;
             }
+            zones.put(header, rules.zoneOf(name));
             cells.add("stored." + Queries.quoted(name) + " AS " + Queries.quoted(header));
         }
         boolean isNumbered = names.contains("_row");
         cells.addAll(isNumbered ? ORIGIN : ORIGIN.subList(0, ORIGIN.size() - 1));
-        return "SELECT " + String.join(", ", cells) + " FROM " + rows + " AS stored" + WITH_FILES
-                + " ORDER BY _as_of, _file, _version" + (isNumbered ? ", _row" : "");
+        write(
+                table,
+                "SELECT " + String.join(", ", cells) + " FROM " + rows + " AS stored" + WITH_FILES
+                        + " ORDER BY _as_of, _file, _version" + (isNumbered ? ", _row" : ""),
+                zones);
     }
 
-    private void write(String name, String query) throws IOException, SQLException {
+    private void write(String name, String query, Map<String, ZoneId> zones) throws IOException, SQLException {
         Path file = folder.resolve(name + "." + format);
         Files.createDirectories(file.getParent());
-        QueryFile.write(duckdb, query, file, format, "Rows");
+        QueryFile.write(duckdb, query, file, format, "Rows", zones);
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.cli.table;
 
 import io.landfall.contract.text.FormulaEscape;
 import io.landfall.publish.table.RowsWorkbook;
+import io.landfall.publish.table.RowsWorkbook.Heading;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.Queries;
 import java.io.IOException;
@@ -11,8 +12,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -33,8 +35,13 @@ public final class QueryFile {
         return new DuckDBDriver().connect("jdbc:duckdb:", options);
     }
 
-    /** The kind is a file's ending; only a workbook has a sheet. */
-    public static void write(Connection duckdb, String select, Path file, String kind, String sheet)
+    /**
+     * The kind is a file's ending; only a workbook has a sheet.
+     *
+     * @param zones in which a workbook shows instants, by header; all others are in UTC
+     */
+    public static void write(
+            Connection duckdb, String select, Path file, String kind, String sheet, Map<String, ZoneId> zones)
             throws IOException, SQLException {
         try (Statement statement = duckdb.createStatement()) {
             statement.execute("SET TimeZone = 'UTC'");
@@ -50,7 +57,12 @@ public final class QueryFile {
                     try (RowsWorkbook workbook = RowsWorkbook.forReaders(Files.newOutputStream(file), "en");
                             ResultSet result = statement.executeQuery(
                                     "SELECT " + LocalParts.forJava(types.keySet(), types) + " FROM " + query)) {
-                        workbook.sheet(sheet, List.of(), result);
+                        workbook.sheet(
+                                sheet,
+                                types.keySet().stream()
+                                        .map(header -> new Heading(header, zones.getOrDefault(header, ZoneOffset.UTC)))
+                                        .toList(),
+                                result);
                     }
                 }
             }

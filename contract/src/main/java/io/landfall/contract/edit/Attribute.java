@@ -12,6 +12,8 @@ public enum Attribute {
     /** A logical type, or {@code decimal(p,s)}. */
     TYPE,
     FORMAT,
+    /** Of a timestamp: where it has its day and month. */
+    ZONE,
     REQUIRED,
     MINIMUM,
     MAXIMUM,

@@ -58,6 +58,7 @@ public final class Attributes {
             case TITLE -> column.map(Column::title).orElse(contract.title());
             case TYPE -> Edit.typeOf(column.orElseThrow());
             case FORMAT -> option.asText();
+            case ZONE -> owner.path(ColumnEdits.OPTIONS).path(ColumnEdits.ZONE).asText();
             case REQUIRED -> column.orElseThrow().required();
             case MINIMUM -> limit(column.orElseThrow(), column.orElseThrow().minimum(), option);
             case MAXIMUM -> limit(column.orElseThrow(), column.orElseThrow().maximum(), option);

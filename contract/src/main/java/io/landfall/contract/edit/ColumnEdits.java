@@ -18,6 +18,7 @@ final class ColumnEdits {
     static final String FROM_SENDER = "landfall.fromSender";
     static final String REPLACE = "landfall.replace";
     static final String OPTIONS = "logicalTypeOptions";
+    static final String ZONE = "defaultTimezone";
     private static final String QUALITY = "quality";
 
     private final ContractEditor editor;
@@ -122,6 +123,10 @@ final class ColumnEdits {
         if (!edit.text().replace("yyyy", "").contains("yy")) {
             editor.removeProperty(column, "landfall.firstYear");
         }
+    }
+
+    void zone(Edit edit) {
+        option(editor.column(edit.column()), ZONE, edit.text());
     }
 
     void required(ObjectNode column, boolean isRequired) {

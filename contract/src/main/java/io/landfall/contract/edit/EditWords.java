@@ -48,6 +48,7 @@ public final class EditWords {
             case TITLE -> Message.of("edit.label.title");
             case TYPE -> Message.of("edit.label.type");
             case FORMAT -> Message.of("edit.label.format");
+            case ZONE -> Message.of("edit.label.zone");
             case REQUIRED -> Message.of("edit.label.required");
             case MINIMUM -> Message.of("edit.label.minimum");
             case MAXIMUM -> Message.of("edit.label.maximum");
@@ -93,7 +94,7 @@ public final class EditWords {
         JsonNode value = edit.to();
         Evaluation evaluation = contract.contract().evaluation();
         return switch (edit.set()) {
-            case HEADER, TITLE, FORMAT, ALLOWED, ALIASES, IGNORED_COLUMNS, INBOX_NAMES ->
+            case HEADER, TITLE, FORMAT, ZONE, ALLOWED, ALIASES, IGNORED_COLUMNS, INBOX_NAMES ->
                 Phrases.first(edit.texts(), MAX_NAMED);
             case MINIMUM, MAXIMUM -> Message.of("edit.limit").with("limit", edit.text());
             case REPLACEMENTS ->

@@ -39,6 +39,7 @@ public final class Edits {
                             edit.text());
                 case TYPE -> columns.type(edit);
                 case FORMAT -> columns.format(edit);
+                case ZONE -> columns.zone(edit);
                 case REQUIRED -> columns.required(editor.column(edit.column()), edit.isOn());
                 case MINIMUM, MAXIMUM -> columns.limit(edit);
                 case ALLOWED -> columns.allowed(editor.column(edit.column()), edit.texts());

@@ -82,6 +82,7 @@ final class ColumnProfile {
 
     final TypedEvidence cells = new TypedEvidence();
     final PastYears years = new PastYears();
+    final WrittenOffsets.Days offsets = new WrittenOffsets.Days();
 
     /** The number of its field, from 1. */
     int position;
@@ -235,6 +236,7 @@ final class ColumnProfile {
     private void addTime(WrittenTime time, String text) {
         times.add(time, text);
         time.date().ifPresent(years::add);
+        offsets.add(time);
         count(time.date().isEmpty() ? Sign.CLOCK : time.clockPattern().isEmpty() ? Sign.DATE : Sign.TIMESTAMP, true);
         time.date()
                 .filter(date -> time.clockPattern().isEmpty()

@@ -72,7 +72,9 @@ final class TableDraft {
         List<SeenFile> seen =
                 files.stream().map(file -> new SeenFile(file, columns, plain)).toList();
         String yaml = PastYears.declared(
-                writer.write(dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0))),
+                edited(
+                        writer.write(dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0))),
+                        WrittenOffsets.edits(files, drafts, columns)),
                 drafts,
                 columns,
                 files.get(0));
@@ -143,6 +145,10 @@ final class TableDraft {
         if (series.mayHaveKey()) {
             DraftKey.of(contract, files).ifPresent(key -> edits.add(Edit.of("", Attribute.KEY, List.of(key))));
         }
+        return edited(yaml, edits);
+    }
+
+    private static String edited(String yaml, List<Edit> edits) {
         if (edits.isEmpty()) {
             return yaml;
         }

@@ -4,13 +4,16 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.engine.validation.ColumnVector;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Collects the {@link ColumnFigures} of one column. */
 final class ColumnSampler {
-    private static final long MICROS_PER_DAY = 86_400_000_000L;
     private static final int MAX_VALUE_BYTES = 120;
 
     /** Leaves the exponent of a double and eight bits of its mantissa: its binary logarithm, to within 0.09. */
@@ -127,14 +130,23 @@ final class ColumnSampler {
         }
         int scale = column.type() instanceof ColumnType.Decimal decimal ? decimal.scale() : 0;
         long logOfScale = Math.round(scale * ColumnFigures.LOG_UNITS * LOG_OF_TEN);
-        long perDay = column.type() instanceof ColumnType.Timestamp ? MICROS_PER_DAY : 1;
         boolean hasDays = first <= last;
         return new ColumnFigures(
                 filled,
                 nonZero,
                 logSum - nonZero * logOfScale,
-                hasDays ? Math.floorDiv(first, perDay) : 1,
-                hasDays ? Math.floorDiv(last, perDay) : 0,
+                hasDays ? day(first) : 1,
+                hasDays ? day(last) : 0,
                 counts);
+    }
+
+    /** An instant has its day in the zone of its column. */
+    private long day(long stored) {
+        return column.type() instanceof ColumnType.Timestamp time
+                ? LocalDate.ofInstant(
+                                Instant.EPOCH.plus(stored, ChronoUnit.MICROS),
+                                ZoneId.of(time.zone().isEmpty() ? "Z" : time.zone()))
+                        .toEpochDay()
+                : stored;
     }
 }

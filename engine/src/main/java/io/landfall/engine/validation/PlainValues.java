@@ -61,7 +61,7 @@ final class PlainValues {
         return number.stripTrailingZeros().toPlainString();
     }
 
-    private static ZoneId zone(ColumnType.Timestamp type) {
+    static ZoneId zone(ColumnType.Timestamp type) {
         return type.zone().isEmpty() ? ZoneOffset.UTC : ZoneId.of(type.zone());
     }
 

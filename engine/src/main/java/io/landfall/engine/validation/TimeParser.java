@@ -4,10 +4,10 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.TimeFormat;
 import java.nio.charset.Charset;
 import java.time.DateTimeException;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Parses dates and timestamps from bytes in the formats of a column. Fixed-width formats use {@link FixedWidthTimeParser};
@@ -16,16 +16,19 @@ import java.util.Optional;
 final class TimeParser {
     private final List<Format> formats;
     private final Charset charset;
-    private final boolean local;
+
+    /** Microseconds ahead of UTC; empty if the zone has several offsets. */
+    private final OptionalLong offset;
+
     private long result;
 
     /** One of the formats. */
     private record Format(Optional<FixedWidthTimeParser> fixed, TimeFormat any) {}
 
-    private TimeParser(List<Format> formats, Charset charset, boolean local) {
+    private TimeParser(List<Format> formats, Charset charset, OptionalLong offset) {
         this.formats = formats;
         this.charset = charset;
-        this.local = local;
+        this.offset = offset;
     }
 
     /** Creates a parser for texts in a charset. */
@@ -33,17 +36,18 @@ final class TimeParser {
         List<Format> formats = day.alternatives().stream()
                 .map(one -> new Format(FixedWidthTimeParser.of(one.format()), TimeFormat.of(one)))
                 .toList();
-        return new TimeParser(formats, charset, true);
+        return new TimeParser(formats, charset, OptionalLong.of(0));
     }
 
     /** Creates a parser for texts in a charset. */
     static TimeParser of(ColumnType.Timestamp timestamp, Charset charset) {
-        boolean local = timestamp.zone().isEmpty()
-                || ZoneId.of(timestamp.zone()).normalized().equals(ZoneOffset.UTC);
+        OptionalLong offset = PlainValues.zone(timestamp).normalized() instanceof ZoneOffset fixed
+                ? OptionalLong.of(fixed.getTotalSeconds() * 1_000_000L)
+                : OptionalLong.empty();
         List<Format> formats = timestamp.alternatives().stream()
                 .map(one -> new Format(FixedWidthTimeParser.of(one.format()), TimeFormat.of(one)))
                 .toList();
-        return new TimeParser(formats, charset, local);
+        return new TimeParser(formats, charset, offset);
     }
 
     /** The fast parser for dates, if the first format has fixed widths. */
@@ -53,7 +57,7 @@ final class TimeParser {
 
     /** The fast parser for timestamps, if the first format has fixed widths and no time zone is needed. */
     Optional<FixedWidthTimeParser> fixedWidthTimestamps() {
-        return local ? formats.get(0).fixed() : Optional.empty();
+        return offset.equals(OptionalLong.of(0)) ? formats.get(0).fixed() : Optional.empty();
     }
 
     /** Result of the last successful call: days or microseconds. */
@@ -95,9 +99,9 @@ final class TimeParser {
     }
 
     private boolean parseTimestamp(Format format, byte[] bytes, int start, int length) {
-        if (format.fixed().isPresent() && local) {
+        if (format.fixed().isPresent() && offset.isPresent()) {
             boolean parsed = format.fixed().get().parse(bytes, start, length);
-            result = format.fixed().get().micros();
+            result = format.fixed().get().micros() - offset.getAsLong();
             return parsed;
         }
         try {

@@ -183,7 +183,7 @@ final class OtherColumns {
         former.filter(column -> column.position() == 0)
                 .ifPresent(column -> edits.add(now.adding(name, Attribute.ALIASES, List.of(column.source()))));
         if (former.isEmpty() || former.get().type() instanceof ColumnType.Text) {
-            Stream.of(Attribute.TYPE, Attribute.FORMAT)
+            Stream.of(Attribute.TYPE, Attribute.FORMAT, Attribute.ZONE)
                     .forEach(attribute -> edits.add(new Edit(
                             name, attribute, draft.of(drafted.name(), attribute).to())));
         }

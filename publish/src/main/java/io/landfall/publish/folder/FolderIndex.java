@@ -2,6 +2,7 @@ package io.landfall.publish.folder;
 
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.publish.targets.Target;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param sameKey the rule that the monthly files follow
  * @param titles of the columns in workbooks, if they have titles
  * @param zone of the months, unless it is UTC
+ * @param cellZones of the columns that workbooks show in another zone than UTC, if there are any
  * @param versions by key
  * @param names the name that each file has or had in the folder, by the id of its path
  */
@@ -31,6 +33,7 @@ record FolderIndex(
         boolean exactCsv,
         Optional<Map<String, String>> titles,
         Optional<String> zone,
+        Optional<Map<String, String>> cellZones,
         Map<String, Output> versions,
         Map<String, String> names) {
     /**
@@ -53,6 +56,9 @@ record FolderIndex(
 
     static FolderIndex empty(Target.Dataset dataset) {
         PublishRules rules = dataset.rules();
+        Map<String, String> cellZones = dataset.zones().entrySet().stream()
+                .filter(column -> !column.getValue().normalized().equals(ZoneOffset.UTC))
+                .collect(Collectors.toMap(Map.Entry::getKey, column -> ZoneNames.shown(column.getValue())));
         return new FolderIndex(
                 rules.files(),
                 rules.month(),
@@ -63,13 +69,15 @@ record FolderIndex(
                         .map(column -> dataset.monthZone().normalized())
                         .filter(zone -> !zone.equals(ZoneOffset.UTC))
                         .map(ZoneId::getId),
+                Optional.of(cellZones)
+                        .filter(zones -> !zones.isEmpty() && rules.files().contains(PublishRules.Kind.XLSX)),
                 new TreeMap<>(),
                 new TreeMap<>());
     }
 
     boolean follows(Target.Dataset dataset) {
         return empty(dataset)
-                .equals(new FolderIndex(kinds, month, sameKey, exactCsv, titles, zone, Map.of(), Map.of()));
+                .equals(new FolderIndex(kinds, month, sameKey, exactCsv, titles, zone, cellZones, Map.of(), Map.of()));
     }
 
     /** The names of what is in the folder, without their endings. */

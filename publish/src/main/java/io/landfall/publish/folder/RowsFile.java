@@ -223,7 +223,9 @@ final class RowsFile {
                     ResultSet rows = select.executeQuery()) {
                 workbook.sheet(
                         isRussian ? "Строки" : "Rows",
-                        columns.keySet().stream().map(title).map(Heading::new).toList(),
+                        columns.keySet().stream()
+                                .map(name -> new Heading(title.apply(name), dataset.zoneOf(name)))
+                                .toList(),
                         rows);
             }
             if (!rejected.isEmpty()) {

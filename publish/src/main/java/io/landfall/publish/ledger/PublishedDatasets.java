@@ -56,7 +56,8 @@ final class PublishedDatasets {
                                 titles,
                                 contract.senders(),
                                 totals.zone(),
-                                totals.zoneOf(rules.month().orElse(""))));
+                                totals.zoneOf(rules.month().orElse("")),
+                                totals.zonesOfInstants()));
             } catch (InvalidContractException e) {
                 LOG.warn("the contract of {} is not supported; its rows are published as usual", each.getKey(), e);
             }
@@ -75,6 +76,12 @@ final class PublishedDatasets {
         return datasets.getOrDefault(
                 dataset,
                 new Target.Dataset(
-                        dataset, PublishRules.DEFAULT, Map.of(), Senders.NONE, ZoneOffset.UTC, ZoneOffset.UTC));
+                        dataset,
+                        PublishRules.DEFAULT,
+                        Map.of(),
+                        Senders.NONE,
+                        ZoneOffset.UTC,
+                        ZoneOffset.UTC,
+                        Map.of()));
     }
 }

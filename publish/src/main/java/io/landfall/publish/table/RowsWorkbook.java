@@ -1,5 +1,6 @@
 package io.landfall.publish.table;
 
+import io.landfall.contract.internal.total.ZoneNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.sql.Types;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes results as a workbook in which numbers are numbers and days are days. What a spreadsheet would change, such as numbers
- * with more than 15 digits, is a text; no text is ever a formula. Times with a zone are in UTC.
+ * with more than 15 digits, is a text; no text is ever a formula. Instants are shown in the zone of their {@link Heading}.
  */
 public final class RowsWorkbook implements Closeable {
     /** Rows of a sheet, without its header. */
@@ -101,14 +103,15 @@ public final class RowsWorkbook implements Closeable {
             }
             row++;
             for (int i = 0; i < columns.length; i++) {
-                Object value = value(rows, i + 1, columns[i].kind());
+                Object value = value(rows, i + 1, columns[i]);
                 write(
                         sheet,
                         row,
                         i,
                         value instanceof String text
                                 ? columns[i].heading().words().apply(text)
-                                : value);
+                                : value,
+                        columns[i].isUtc() ? " \"UTC\"" : "");
             }
             if (row % bufferedRows == 0) {
                 sheet.flush();
@@ -122,7 +125,7 @@ public final class RowsWorkbook implements Closeable {
     private enum Kind {
         DAY(12),
         TIME(24),
-        ZONED_TIME(24),
+        ZONED_TIME(28),
         TEXT(24),
         OTHER(15);
 
@@ -138,15 +141,37 @@ public final class RowsWorkbook implements Closeable {
      * What stands above a column.
      *
      * @param words puts its texts into other words
+     * @param zone of its instants, if it has any
      */
-    public record Heading(String name, UnaryOperator<String> words) {
+    public record Heading(String name, UnaryOperator<String> words, ZoneId zone) {
+        /** Leaves instants in UTC. */
+        public Heading(String name, UnaryOperator<String> words) {
+            this(name, words, ZoneOffset.UTC);
+        }
+
         /** Leaves texts as they are. */
+        public Heading(String name, ZoneId zone) {
+            this(name, UnaryOperator.identity(), zone);
+        }
+
+        /** Leaves all values as they are. */
         public Heading(String name) {
             this(name, UnaryOperator.identity());
         }
     }
 
-    private record Column(Heading heading, Kind kind) {}
+    /** Programs rely on the headers of times in UTC, so the format of the cells names that zone. The header names any other. */
+    private record Column(Heading heading, Kind kind) {
+        boolean isUtc() {
+            return kind == Kind.ZONED_TIME && heading.zone().normalized().equals(ZoneOffset.UTC);
+        }
+
+        String header() {
+            return kind != Kind.ZONED_TIME || isUtc()
+                    ? heading.name()
+                    : ZoneNames.titled(heading.name(), heading.zone());
+        }
+    }
 
     private static Column[] columns(List<Heading> headings, ResultSetMetaData data) throws SQLException {
         if (data.getColumnCount() > MOST_COLUMNS) {
@@ -178,22 +203,21 @@ public final class RowsWorkbook implements Closeable {
                     Math.min(
                             40,
                             Math.max(
-                                    columns[i].kind().width,
-                                    columns[i].heading().name().length() + 2)));
-            sheet.value(0, i, text(columns[i].heading().name()));
+                                    columns[i].kind().width, columns[i].header().length() + 2)));
+            sheet.value(0, i, text(columns[i].header()));
             sheet.style(0, i).bold().fillColor(HEADER).set();
         }
         return sheet;
     }
 
-    private static @Nullable Object value(ResultSet rows, int column, Kind kind) throws SQLException {
-        return switch (kind) {
+    private static @Nullable Object value(ResultSet rows, int column, Column about) throws SQLException {
+        return switch (about.kind()) {
             case DAY -> orInfinity(rows.getObject(column, LocalDate.class));
             case TIME -> orInfinity(rows.getObject(column, LocalDateTime.class));
             case ZONED_TIME -> {
                 Object value = orInfinity(rows.getObject(column, OffsetDateTime.class));
                 yield value instanceof OffsetDateTime time
-                        ? time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime()
+                        ? time.atZoneSameInstant(about.heading().zone()).toLocalDateTime()
                         : value;
             }
             case TEXT, OTHER -> {
@@ -212,7 +236,7 @@ public final class RowsWorkbook implements Closeable {
         return year > 0 ? "infinity" : "-infinity";
     }
 
-    private void write(Worksheet sheet, int row, int column, @Nullable Object value) {
+    private void write(Worksheet sheet, int row, int column, @Nullable Object value, String afterTime) {
         if (value instanceof Number number && fits(number)) {
             sheet.value(row, column, number);
             if (number instanceof BigDecimal decimal && decimal.scale() > 0) {
@@ -228,10 +252,9 @@ public final class RowsWorkbook implements Closeable {
         } else if (value instanceof LocalDateTime time && fits(time.toLocalDate())) {
             sheet.value(row, column, time);
             sheet.style(row, column)
-                    .format(
-                            time.truncatedTo(ChronoUnit.SECONDS).equals(time)
-                                    ? dayFormat + " hh:mm:ss"
-                                    : dayFormat + " hh:mm:ss.000")
+                    .format(dayFormat
+                            + (time.truncatedTo(ChronoUnit.SECONDS).equals(time) ? " hh:mm:ss" : " hh:mm:ss.000")
+                            + afterTime)
                     .set();
         } else if (value != null) {
             writeText(

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public interface Target extends AutoCloseable {
      * @param titles what people call the declared columns, by name
      * @param zone of the versions' dates
      * @param monthZone in which an instant has the month of its monthly file
+     * @param zones of the declared instants, by name
      */
     record Dataset(
             String name,
@@ -34,7 +36,14 @@ public interface Target extends AutoCloseable {
             Map<String, String> titles,
             Senders senders,
             ZoneId zone,
-            ZoneId monthZone) {}
+            ZoneId monthZone,
+            Map<String, ZoneId> zones) {
+        /** The zone in which a workbook shows the instants of a column, which SQL may have derived. */
+        public ZoneId zoneOf(String column) {
+            return zones.getOrDefault(
+                    column, rules.month().filter(column::equals).isPresent() ? monthZone : ZoneOffset.UTC);
+        }
+    }
 
     /** Which versions of a dataset a target wants. */
     enum Wanted {

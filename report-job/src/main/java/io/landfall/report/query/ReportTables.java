@@ -18,7 +18,9 @@ import static org.apache.spark.sql.functions.try_element_at;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.event.ReportField;
+import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
@@ -155,6 +157,10 @@ final class ReportTables {
         }
         all.addAll(omitted);
         moved.forEach(remark -> all.add(new Omitted("moved", 0, remark)));
+        source.column(ReportRows.TIME)
+                .filter(time -> source.form().name().equals(ReportBinding.TABLE_FORM))
+                .map(time -> source.rules().zonesOfInstants().get(time.name()))
+                .ifPresent(zone -> all.add(new Omitted("zone", 0, ZoneNames.beside(zone))));
         return all;
     }
 

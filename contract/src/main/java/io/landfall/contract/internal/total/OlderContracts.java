@@ -15,6 +15,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -108,7 +109,7 @@ public final class OlderContracts {
     /** Types of one kind hold each other's values. */
     private static String kind(Column column) {
         if (column.type() instanceof ColumnType.Timestamp time) {
-            return "Date" + time.zone();
+            return "Date" + (time.zone().isEmpty() ? "" : ZoneId.of(time.zone()).normalized());
         }
         return OverviewColumns.numbers(List.of(column)).isEmpty()
                 ? column.type().getClass().getSimpleName()

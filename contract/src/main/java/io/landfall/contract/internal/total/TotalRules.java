@@ -63,6 +63,19 @@ public final class TotalRules {
                 : contract.arrival().deliveries().orElse(DeliveryRules.MONTHLY).zone();
     }
 
+    /** The zone of the months, if the rows have instants. It is named beside their totals. */
+    public Optional<ZoneId> zoneOfRows() {
+        return time().filter(column -> !isSnapshots()).map(zonesOfInstants()::get);
+    }
+
+    /** The zones of the declared timestamps that have one, by name. */
+    public Map<String, ZoneId> zonesOfInstants() {
+        return contract.columns().stream()
+                .filter(column -> column.type() instanceof ColumnType.Timestamp time
+                        && !time.zone().isEmpty())
+                .collect(Collectors.toMap(Column::name, column -> zoneOf(column.name())));
+    }
+
     /** Whether rows have the {@link #day} of their version, and a total takes only each sender's last day in its period. */
     public boolean isSnapshots() {
         return contract.series()

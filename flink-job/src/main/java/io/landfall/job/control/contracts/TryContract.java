@@ -8,13 +8,16 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.proposal.Forecast;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.ImpossibleStepException;
+import io.landfall.engine.history.rows.MovedMonths;
 import io.landfall.engine.trial.ContractEffects;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
@@ -87,7 +90,7 @@ public final class TryContract implements Handler {
                         "effects",
                         proposed.isPresent()
                                 ? effects(drafting.tried(order, proposed.get().withEdit(edits)))
-                                : withStoredRows(after.contract())));
+                                : withStoredRows(before.contract(), after.contract())));
     }
 
     private Message forecast(ProposedContract proposed) throws IOException, RefusedException {
@@ -101,7 +104,7 @@ public final class TryContract implements Handler {
     }
 
     /** The first line is the effect of the change that saving commits. */
-    private Message withStoredRows(DatasetContract contract) throws IOException, RefusedException {
+    private Message withStoredRows(DatasetContract old, DatasetContract contract) throws IOException, RefusedException {
         Commits commits = Commits.of(hdfs);
         Change change;
         try {
@@ -111,6 +114,13 @@ public final class TryContract implements Handler {
         }
         List<Message> lines = new ArrayList<>();
         lines.add(Message.of("try.counting").with("effect", change.effect().inWords()));
+        if (!TotalRules.of(old)
+                .zone()
+                .normalized()
+                .equals(TotalRules.of(contract).zone().normalized())) {
+            MovedMonths.between(hdfs, History.read(hdfs, old.dataset()).state(), old, contract)
+                    .ifPresent(lines::add);
+        }
         long doubted = doubted(change.versions()) - doubted(change.before());
         if (doubted > 0) {
             lines.add(Message.of("try.doubted").with("files", doubted));
