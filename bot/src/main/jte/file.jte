@@ -88,6 +88,9 @@
       @endif
     </dl>
   @endif
+  @if(file.counts())
+    @template.checks(texts = texts, file = file, hasReasonsAbove = asked.isEmpty() && file.known().needsConfirmation())
+  @endif
   @if(!file.rejects().isEmpty())
     <h2>${texts.get("why-rejected")}</h2>
     @if(generations.stream().filter(FileView::counts).limit(1).anyMatch(newest -> newest.file().equals(file.file())) || file.hasTooManyRejects())

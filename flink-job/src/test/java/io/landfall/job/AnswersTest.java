@@ -9,6 +9,8 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.Unusual;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractStore;
@@ -36,6 +38,8 @@ class AnswersTest {
     private static final Duration SETTLE = Duration.ofMillis(200);
     private static final long RANGE_BYTES = 16 << 10;
     private static final String HEADER = "shop,day,amount\n";
+    private static final String SHORT_OF_ITS_TOTAL =
+            HEADER + "A,2025-01-21,10.5\nB,2025-01-32,20.25\nC,2025-01-23,300\nTotal,,330.75\n";
     private static final String CONTRACT = """
             # kept by hand
             apiVersion: v3.1.0
@@ -180,6 +184,32 @@ class AnswersTest {
         LedgerEntry changed = next(next(corrected));
         assertThat(rows(changed)).endsWith("Лесной|2025-08-07|1.25");
         assertThat(changed.notes()).anyMatch(note -> note.contains("no longer apply: 8;"));
+    }
+
+    @Test
+    void aFileIsAmberUntilTheRejectedRowsOfItsTotalAreCorrected() throws Exception {
+        LedgerEntry first = drop("office", "a.csv", SHORT_OF_ITS_TOTAL);
+        assertThat(first.checks().get(0).state()).isEqualTo(Check.State.FAILS);
+        assertThat(Unusual.of(first)).singleElement().asString().contains("hold 20.25 of 'amount'");
+
+        LedgerEntry corrected = correct(first, "a.csv,1,2,B,2025-01-22,20.25\n");
+
+        assertThat(corrected.checks().get(0).state()).isEqualTo(Check.State.HOLDS);
+        assertThat(Unusual.of(corrected)).isEmpty();
+        assertThat(corrected.layout()).isEqualTo(first.layout());
+        assertThat(send("proof", "verify", file(first)).outcome()).isEqualTo(Outcome.DONE);
+    }
+
+    @Test
+    void aConfirmedFileIsNotAmberAndKeepsItsFailedCheck() throws Exception {
+        LedgerEntry first = drop("office", "a.csv", SHORT_OF_ITS_TOTAL);
+
+        send("fine", "confirm", file(first));
+
+        assertThat(Unusual.of(next(first))).isEmpty();
+        assertThat(next(first).checks())
+                .isEqualTo(first.checks())
+                .anyMatch(check -> check.state() == Check.State.FAILS);
     }
 
     /** A strict contract stores a file and its corrections as release 1.0 did. */

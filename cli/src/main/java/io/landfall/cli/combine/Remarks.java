@@ -2,6 +2,7 @@ package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Place;
@@ -38,6 +39,9 @@ final class Remarks {
 
     /** How they were read. */
     final Map<String, List<String>> notes = new TreeMap<>();
+
+    /** Of those that count. */
+    final Map<String, CheckList> checks = new TreeMap<>();
 
     boolean lacksRows() {
         return !refused.isEmpty() || !waiting.isEmpty();
@@ -123,6 +127,7 @@ final class Remarks {
             if (!state.ended(version.id()).isEmpty()) {
                 leftOut.put(name, "some of its rows count in other files");
             }
+            checks.put(name, new CheckList(entry.checks()));
             notes.put(
                     name,
                     Message.inEnglish(entry.codedNotes().stream()

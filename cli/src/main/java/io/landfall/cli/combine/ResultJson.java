@@ -3,6 +3,7 @@ package io.landfall.cli.combine;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.json.Json;
@@ -37,6 +38,11 @@ final class ResultJson {
         put(json.putArray("leftOut"), remarks.leftOut);
         ArrayNode notes = json.putArray("notes");
         remarks.notes.forEach((file, texts) -> texts.forEach(text -> notes.add(file + ": " + text)));
+        ArrayNode checks = json.putArray("checks");
+        remarks.checks.forEach((file, list) -> checks.addObject()
+                .put("file", file)
+                .put("state", CheckList.word(list.state()))
+                .set("checks", list.json()));
         return Json.pretty(json);
     }
 

@@ -2,6 +2,7 @@ package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
@@ -59,6 +60,7 @@ final class Summary {
         }
         Remarks remarks = result.remarks();
         section("Notes", grouped(remarks.notes), MAX_REMARKS);
+        section("Checks", checked(remarks.checks), MAX_REMARKS);
         section("Not counted", byText(remarks.leftOut), MAX_REMARKS);
         section(terminal.busy("Counted, but worth a look"), byText(remarks.warnings), MAX_REMARKS);
         section(
@@ -80,6 +82,28 @@ final class Summary {
             }
         }
         result.savedContracts().forEach(file -> terminal.say("Wrote the contract to " + shown(file)));
+    }
+
+    /** Files with the same result share a line. The faults of failed checks are among the warnings. */
+    private static List<String> checked(Map<String, CheckList> checks) {
+        Map<String, List<String>> files = new TreeMap<>();
+        checks.forEach((file, list) ->
+                files.computeIfAbsent(result(list), any -> new ArrayList<>()).add(file));
+        return files.entrySet().stream()
+                .map(each -> (each.getValue().size() > MAX_NAMES
+                                ? count(each.getValue().size(), "file")
+                                : String.join(", ", each.getValue()))
+                        + ": " + each.getKey())
+                .toList();
+    }
+
+    private static String result(CheckList checks) {
+        return checks.failures().isEmpty()
+                ? checks.withoutFailures()
+                        .ifAny()
+                        .orElse(CheckList.called(checks.state()))
+                        .english()
+                : "failed, see below";
     }
 
     private static String sheets(Table table) {

@@ -56,6 +56,7 @@ final class TrialJson {
                 trial.flatMap(ContractTrial::layout)
                         .map(layout -> layout.inWords().english())
                         .orElse(null));
+        file.set("checks", stored.map(each -> each.checks().json()).orElseGet(file::arrayNode));
         file.putPOJO(
                 "parameters", new TreeMap<>(trial.map(ContractTrial::parameters).orElse(Map.of())));
         stored.flatMap(each -> RunVerdict.of(each.notes()))

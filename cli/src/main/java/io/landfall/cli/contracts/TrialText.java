@@ -1,6 +1,7 @@
 package io.landfall.cli.contracts;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.message.Phrases;
@@ -67,7 +68,15 @@ record TrialText(PrintStream stream, int examples) {
         trial.layout()
                 .ifPresent(
                         layout -> stream.println("  Layout: " + layout.inWords().onOneLine(LONGEST_REASON)));
-        trial.notes()
+        trial.checks()
+                .failures()
+                .forEach(failure -> stream.println("  Check failed: " + failure.onOneLine(LONGEST_REASON)));
+        trial.checks()
+                .withoutFailures()
+                .ifAny()
+                .ifPresent(others -> stream.println("  Checks: " + others.onOneLine(LONGEST_REASON)));
+        trial.notes().stream()
+                .filter(note -> !CheckList.isReason(note))
                 .forEach(note ->
                         stream.println((RunVerdict.isNote(note) ? "  " : "  Note: ") + note.onOneLine(LONGEST_REASON)));
         if (!trial.parameters().isEmpty()) {

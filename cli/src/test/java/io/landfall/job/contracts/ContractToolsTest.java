@@ -103,6 +103,10 @@ class ContractToolsTest {
         assertThat(run("try", "pumps.odcs.yaml", "later.csv")).isEqualTo(2);
         assertThat(run("try", "pumps.odcs.yaml", "later.csv", "--yes")).isZero();
         assertThat(out()).contains("2 of 2 rows pass", "Answered: the rows; leave the total out");
+        assertThat(out()).containsOnlyOnce("do not add up").contains("Check failed: the stored rows do not add up");
+        assertThat(run("try", "pumps.odcs.yaml", "later.csv", "--yes", "--json"))
+                .isZero();
+        assertThat(out()).contains("\"checks\":[{\"kind\":\"own-total\",\"state\":\"fails\",\"detail\":\"line 4");
     }
 
     @Test
@@ -189,6 +193,7 @@ class ContractToolsTest {
                         pumps.csv: 1 of 3 rows pass. The others:
                           2 rows, first line 2: A has only 1.5
                           Layout: UTF-8, commas, header in line 1
+                          Checks: passed: no row is a sum of others, no figures are left out
 
                           pump  pressure
                           C     3.5

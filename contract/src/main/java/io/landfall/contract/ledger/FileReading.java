@@ -1,7 +1,11 @@
 package io.landfall.contract.ledger;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
@@ -16,22 +20,36 @@ import java.util.Optional;
  *
  * @param lines its layout, then what was left out, by kind
  * @param answered whether that depends on answers
+ * @param checks of its stored rows; a kind that is absent was not checked
  */
-public record FileReading(List<Message> lines, boolean answered) {
+public record FileReading(
+        List<Message> lines,
+        boolean answered,
 
-    /** Shortens the lines. */
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<Check> checks) {
+
+    /** Shortens the lists. */
     public FileReading {
         lines = lines.stream()
                 .limit(1L + LeftOut.Kind.values().length)
                 .map(Message::shortened)
                 .toList();
+        checks = checks.stream().limit(Check.Kind.values().length).toList();
     }
 
-    /** Empty if the entry has neither a layout nor answers. */
+    /** Without checks. */
+    public FileReading(List<Message> lines, boolean answered) {
+        this(lines, answered, List.of());
+    }
+
+    /** Empty if the entry has no layout, answers or checks. */
     public static Optional<FileReading> of(LedgerEntry entry) {
         List<Message> lines = entry.layout().map(FileReading::inWords).orElse(List.of());
         boolean answered = !entry.allAnswers().isEmpty();
-        return lines.isEmpty() && !answered ? Optional.empty() : Optional.of(new FileReading(lines, answered));
+        return lines.isEmpty() && !answered && entry.checks().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new FileReading(lines, answered, entry.checks()));
     }
 
     private static List<Message> inWords(TableLayout layout) {

@@ -7,6 +7,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.UntrustedText;
@@ -50,6 +51,7 @@ import java.util.TreeMap;
  * @param sender the name of its sender, if that is known
  * @param replaces the entries that end the files which this one replaces; they hold as soon as this entry is written
  * @param replacedBy the file that counts in its place, if that is why it is withdrawn
+ * @param checks of the rows that it stores; a kind that is absent was not checked
  */
 public record LedgerEntry(
         FileRef file,
@@ -87,7 +89,10 @@ public record LedgerEntry(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<LedgerEntry> replaces,
 
-        Optional<Successor> replacedBy) {
+        Optional<Successor> replacedBy,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<Check> checks) {
     /** Key of the time in {@link #timings()} when the file was found to be complete in the inbox. */
     public static final String ARRIVED = "arrived";
 
@@ -104,12 +109,73 @@ public record LedgerEntry(
         ranges = List.copyOf(ranges);
         steps = List.copyOf(steps);
         replaces = List.copyOf(replaces);
+        checks = List.copyOf(checks);
         answers = Map.copyOf(answers);
         timings = Map.copyOf(timings);
         notes = notes.stream().map(UntrustedText::message).toList();
         codedNotes = Message.beside(codedNotes, notes);
         companions = List.copyOf(companions);
         parameters = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(parameters)));
+    }
+
+    /** Without checks. */
+    public LedgerEntry(
+            FileRef file,
+            String unit,
+            Status status,
+            Optional<Failure> failure,
+            long bytes,
+            Instant modified,
+            String sha256,
+            String contractVersion,
+            String contractSha256,
+            Optional<RawCopy> raw,
+            RowCounts rows,
+            Map<String, Long> rejectsByRule,
+            List<RejectedLine> firstRejects,
+            List<RangeResult> ranges,
+            List<String> steps,
+            Map<String, Instant> timings,
+            Optional<Integer> supersedes,
+            List<String> notes,
+            List<KeptCompanion> companions,
+            Map<String, String> parameters,
+            Optional<String> duplicateOf,
+            List<Message> codedNotes,
+            Optional<TableLayout> layout,
+            Map<String, String> answers,
+            Optional<String> sender,
+            List<LedgerEntry> replaces,
+            Optional<Successor> replacedBy) {
+        this(
+                file,
+                unit,
+                status,
+                failure,
+                bytes,
+                modified,
+                sha256,
+                contractVersion,
+                contractSha256,
+                raw,
+                rows,
+                rejectsByRule,
+                firstRejects,
+                ranges,
+                steps,
+                timings,
+                supersedes,
+                notes,
+                companions,
+                parameters,
+                duplicateOf,
+                codedNotes,
+                layout,
+                answers,
+                sender,
+                replaces,
+                replacedBy,
+                List.of());
     }
 
     /** For programs that write text without codes. */
@@ -225,13 +291,10 @@ public record LedgerEntry(
     /** All parts of a kind, in the order of the ranges, each once with the rows of this file. */
     public List<Part> parts(Part.Kind kind) {
         Map<String, Part> parts = new LinkedHashMap<>();
-        for (RangeResult range : ranges) {
-            for (Part part : range.parts()) {
-                if (part.kind() == kind) {
-                    parts.merge(part.path(), part, Part::plus);
-                }
-            }
-        }
+        ranges.stream()
+                .flatMap(range -> range.parts().stream())
+                .filter(part -> part.kind() == kind)
+                .forEach(part -> parts.merge(part.path(), part, Part::plus));
         return List.copyOf(parts.values());
     }
 
@@ -242,8 +305,7 @@ public record LedgerEntry(
 
     /** The same entry without copies, parts and anything else that was read from the file. */
     public LedgerEntry erased() {
-        List<RangeResult> counts =
-                ranges.stream().map(range -> range.withParts(List.of())).toList();
+        List<RangeResult> counts = ranges.stream().map(RangeResult::erased).toList();
         Optional<Failure> why =
                 failure.map(known -> new Failure(known.stage(), known.reason(), Message.of("file.erased")));
         return with(why, Optional.empty(), counts, List.of(), List.of(), KeptCompanion.seen(companions), Map.of());
@@ -251,15 +313,8 @@ public record LedgerEntry(
 
     /** The same entry after some parts were written anew. */
     public LedgerEntry withLengths(Map<String, Long> bytesByPath) {
-        List<RangeResult> changed = ranges.stream()
-                .map(range -> range.withParts(range.parts().stream()
-                        .map(part -> new Part(
-                                part.kind(),
-                                part.path(),
-                                part.rows(),
-                                bytesByPath.getOrDefault(part.path(), part.bytes())))
-                        .toList()))
-                .toList();
+        List<RangeResult> changed =
+                ranges.stream().map(range -> range.withLengths(bytesByPath)).toList();
         return with(failure, raw, changed, firstRejects, notes, companions, parameters);
     }
 
@@ -298,7 +353,8 @@ public record LedgerEntry(
                 copy.isPresent() ? answers : Map.of(),
                 sender,
                 replaces,
-                replacedBy);
+                replacedBy,
+                copy.isPresent() ? checks : List.of());
     }
 
     /** What this generation was closed with. The file waits for the answer as long as it has no newer generation. */
@@ -351,6 +407,7 @@ public record LedgerEntry(
         private Optional<String> sender = Optional.empty();
         private List<LedgerEntry> replaces = List.of();
         private Optional<Successor> replacedBy = Optional.empty();
+        private List<Check> checks = List.of();
 
         private Builder(UnitRef unit, FileRef file) {
             this.unit = unit;
@@ -418,7 +475,13 @@ public record LedgerEntry(
 
         /** How the file writes its table. */
         public Builder layout(Optional<TableLayout> found) {
-            layout = found;
+            layout = found.map(TableLayout::withoutChecks);
+            return this;
+        }
+
+        /** The checks of its stored rows. */
+        public Builder checks(List<Check> results) {
+            checks = results;
             return this;
         }
 
@@ -439,8 +502,7 @@ public record LedgerEntry(
             replacedBy = Optional.of(other);
             notes = List.of(
                     Message.of("replace.replaced").with("file", other.file().name()));
-            firstRejects = List.of();
-            return ranges(List.of()).withdrawn();
+            return firstRejects(List.of()).ranges(List.of()).withdrawn();
         }
 
         /** Who sent it. */
@@ -530,7 +592,8 @@ public record LedgerEntry(
                     answers,
                     sender,
                     replaces,
-                    replacedBy);
+                    replacedBy,
+                    checks);
         }
     }
 }

@@ -35,6 +35,19 @@ public record RangeResult(
         return new RangeResult(range, start, end, now, rules, others);
     }
 
+    /** The same result without parts. */
+    RangeResult erased() {
+        return withParts(List.of());
+    }
+
+    /** The same result after some parts were written anew. */
+    RangeResult withLengths(Map<String, Long> bytesByPath) {
+        return withParts(parts.stream()
+                .map(part -> new Part(
+                        part.kind(), part.path(), part.rows(), bytesByPath.getOrDefault(part.path(), part.bytes())))
+                .toList());
+    }
+
     /** The same result with other parts. */
     RangeResult withParts(List<Part> others) {
         return new RangeResult(range, start, end, rows, rejectsByRule, others);

@@ -1,5 +1,6 @@
 package io.landfall.contract.reading;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import java.util.Collection;
@@ -13,7 +14,10 @@ import java.util.stream.Collectors;
  *
  * @param detail of a failure, the fault with its line or column, but not what to do; of the others it may be {@link Message#NONE}
  */
-public record Check(Kind kind, State state, Message detail) {
+public record Check(
+        Kind kind,
+        State state,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Message detail) {
     private static final int MAX_DETAILS = 5;
 
     /** What is checked. */
@@ -33,6 +37,11 @@ public record Check(Kind kind, State state, Message detail) {
         /** It did not run, or saw only a sample. */
         NOT_CHECKED,
         FAILS
+    }
+
+    /** Limits the size of the detail. */
+    public Check {
+        detail = detail.shortened();
     }
 
     /** Without a detail. */

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param tables one for each entry of the file or sheet that has rows, in order
  * @param answers the answers that it depends on, by {@link Question#id()}
  * @param rowDigest what release 1.1 compared files by; empty in newer layouts
+ * @param checks what the search found about the rows that it took; only the manifest has them
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TableLayout(
@@ -24,11 +25,19 @@ public record TableLayout(
         String charset,
         List<Table> tables,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> answers,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) String rowDigest) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String rowDigest,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Check> checks) {
     /** Copies the collections. */
     public TableLayout {
         tables = List.copyOf(tables);
         answers = Map.copyOf(answers);
+        checks = List.copyOf(checks);
+    }
+
+    /** Without checks. */
+    public TableLayout(
+            FileFormat format, String charset, List<Table> tables, Map<String, String> answers, String rowDigest) {
+        this(format, charset, tables, answers, rowDigest, List.of());
     }
 
     /** Without a digest. */
@@ -43,10 +52,26 @@ public record TableLayout(
 
     /** The same layout with other tables. */
     public TableLayout withTables(List<Table> others) {
-        return new TableLayout(format, charset, others, answers, rowDigest);
+        return new TableLayout(format, charset, others, answers, rowDigest, checks);
     }
 
-    /** Such as "Windows-1251, semicolons, header in line 4, total in line 212, agrees". */
+    /** The same layout with other answers. */
+    public TableLayout withAnswers(Map<String, String> others) {
+        return new TableLayout(format, charset, tables, others, rowDigest, checks);
+    }
+
+    /** As the ledger keeps it: without what only serves the checks, so that equal readings of all releases are equal. */
+    public TableLayout withoutChecks() {
+        List<Table> plain = tables.stream()
+                .map(table -> table.total()
+                        .filter(any -> !table.sampled())
+                        .map(total -> table.withTotal(total.withValues(Map.of())))
+                        .orElse(table))
+                .toList();
+        return new TableLayout(format, charset, plain, answers, rowDigest);
+    }
+
+    /** Such as "Windows-1251, semicolons, header in line 4, total in line 212". */
     public Message inWords() {
         List<Message> words = new ArrayList<>();
         Table first = tables.get(0);
@@ -63,7 +88,7 @@ public record TableLayout(
                                     : Message.of("layout.header")
                                             .with("line", first.lines().header()));
         }
-        first.total().map(Total::inWords).ifPresent(words::add);
+        first.total().ifPresent(total -> words.add(Message.of("layout.total").with("line", total.line())));
         if (tables.size() > 1
                 && !first.syntax().sheet().isEmpty()
                 && tables.stream()

@@ -3,14 +3,13 @@ package io.landfall.contract.reading;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.landfall.contract.message.Message;
 import java.util.Map;
 
 /**
  * A row with the sums of the rows above it.
  *
  * @param label its text, such as "Total"; external text
- * @param values its numbers as written, by the numbers of their fields from 0; kept until they are checked
+ * @param values its numbers as written, by the numbers of their fields from 0; kept until the stored rows are checked
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Total(
@@ -30,11 +29,8 @@ public record Total(
         UNCHECKED
     }
 
-    Message inWords() {
-        return switch (verdict) {
-            case AGREES -> Message.of("layout.total-agrees").with("line", line);
-            case DISAGREES -> Message.of("layout.total-disagrees").with("line", line);
-            case UNCHECKED -> Message.of("layout.total").with("line", line);
-        };
+    /** The same with other {@link #values}. */
+    public Total withValues(Map<String, String> others) {
+        return new Total(line, label, others, verdict);
     }
 }

@@ -140,7 +140,7 @@ public final class FileDates {
     private static TableLayout answered(TableLayout layout, Map<String, String> more) {
         Map<String, String> answers = new HashMap<>(layout.answers());
         answers.putAll(more);
-        return new TableLayout(layout.format(), layout.charset(), layout.tables(), answers, layout.rowDigest());
+        return layout.withAnswers(answers);
     }
 
     /** The cell of the date column in a table of a file, from 0, in the column's format. Empty if no date is pinned. */

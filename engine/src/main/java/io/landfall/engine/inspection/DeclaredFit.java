@@ -12,6 +12,7 @@ import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.layout.decision.Surroundings;
 import io.landfall.engine.layout.header.ColumnPresence;
 import io.landfall.engine.layout.header.TimeScale;
@@ -92,7 +93,15 @@ final class DeclaredFit {
                 declared.ranges(),
                 notes(contract, declared),
                 List.of(),
-                Optional.of(new TableLayout(contract.format(), declared.charset(), List.of(table.get()), Map.of())),
+                Optional.of(new TableLayout(
+                        contract.format(),
+                        declared.charset(),
+                        List.of(table.get()),
+                        Map.of(),
+                        "",
+                        contract.format() == FileFormat.CSV
+                                ? FileChecks.ofDeclaredText(contract)
+                                : FileChecks.ofRecords(contract))),
                 Map.of());
         LandedFile file = Previews.anonymous(original, laidOut);
         LayoutProof proof = new LayoutProof(contract, file, new PathOrder(contract, around.named()));

@@ -7,6 +7,7 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.template.TemplateLayout;
+import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.layout.BookFinder;
 import io.landfall.engine.layout.TableFinder;
 import io.landfall.engine.layout.decision.Decisions;
@@ -102,6 +103,7 @@ final class LayoutSearch {
         return tables.inspection(
                         decisions.used(),
                         ZippedChannels.notes(contract, tables.tables(), decisions.notes()),
+                        decisions.checks(),
                         parameters)
                 .needing(decisions.growth());
     }
@@ -176,6 +178,7 @@ final class LayoutSearch {
                     records.get().names(),
                     records.get().hasSchema(),
                     layout -> new RecordGrid(() -> Formats.open(contract, container, format, layout)));
+            FileChecks.ofRecords(contract).forEach(decisions::check);
             addRecords(entry, format, table);
             TitleParameters.add(
                     parameters, StatedFacts.settle(container, entry.number(), records.get(), decisions), contract);

@@ -227,9 +227,12 @@ final class SampledText {
                 used.put(id, answer);
             }
         });
-        return Optional.of(
-                tables.inspection(used, decisions.notes(), text.matched().parameters())
-                        .needing(decisions.growth()));
+        return Optional.of(tables.inspection(
+                        used,
+                        decisions.notes(),
+                        decisions.checks(),
+                        text.matched().parameters())
+                .needing(decisions.growth()));
     }
 
     private List<Row> lastRows(CsvDialect dialect, int wanted) throws IOException {

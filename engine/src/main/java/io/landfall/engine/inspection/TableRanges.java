@@ -3,6 +3,7 @@ package io.landfall.engine.inspection;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.layout.row.SkippedLines;
@@ -61,7 +62,7 @@ final class TableRanges {
                             .finish(),
                     seekable);
         }
-        return all.inspection(layout.answers(), List.of(), Map.of());
+        return all.inspection(layout.answers(), List.of(), layout.checks(), Map.of());
     }
 
     static RecordScanner scanned(TextSource text, long body, long rangeBytes) throws IOException {
@@ -167,7 +168,8 @@ final class TableRanges {
         rows += count;
     }
 
-    Inspection inspection(Map<String, String> answers, List<Message> notes, Map<String, String> parameters) {
+    Inspection inspection(
+            Map<String, String> answers, List<Message> notes, List<Check> checks, Map<String, String> parameters) {
         return new Inspection(
                 charset,
                 header,
@@ -175,7 +177,7 @@ final class TableRanges {
                 ranges,
                 notes,
                 List.of(),
-                Optional.of(new TableLayout(format, charset, tables, answers)),
+                Optional.of(new TableLayout(format, charset, tables, answers, "", checks)),
                 parameters);
     }
 }

@@ -14,6 +14,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.reading.Total;
+import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.ColumnSum;
 import io.landfall.engine.layout.row.TotalCheck;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * What processing saw in a file. Sums and doubts are only taken if the finder had just its head and tail.
@@ -34,12 +36,14 @@ import java.util.function.Consumer;
  * @param doubt the first line that contradicts the layout
  * @param replaced how many cells each replacement changed, by its index
  * @param zeros of the columns that have numbers with leading zeros, by their indexes
+ * @param unstored empty unless the file states a total
  */
 public record Findings(
         Map<Integer, ColumnSum> sums,
         Optional<Doubt> doubt,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Long> replaced,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Zeros> zeros) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Zeros> zeros,
+        Optional<UnstoredRows> unstored) {
     /** Nothing. */
     public static final Findings NONE = new Findings(Map.of(), Optional.empty());
 
@@ -69,14 +73,9 @@ public record Findings(
         zeros = Map.copyOf(zeros);
     }
 
-    /** Without leading zeros. */
-    public Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt, Map<Integer, Long> replaced) {
-        this(sums, doubt, replaced, Map.of());
-    }
-
-    /** Without replaced cells. */
+    /** Of a sampled file. */
     public Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt) {
-        this(sums, doubt, Map.of());
+        this(sums, doubt, Map.of(), Map.of(), Optional.empty());
     }
 
     /** Whether answers call for a look at every row of a large file. */
@@ -93,7 +92,12 @@ public record Findings(
         later.replaced.forEach((index, count) -> cells.merge(index, count, Long::sum));
         Map<Integer, Zeros> widths = new HashMap<>(zeros);
         later.zeros.forEach((column, found) -> widths.merge(column, found, Zeros::plus));
-        return new Findings(both, doubt.or(later::doubt), cells, widths);
+        return new Findings(
+                both,
+                doubt.or(later::doubt),
+                cells,
+                widths,
+                Stream.concat(unstored.stream(), later.unstored.stream()).reduce(UnstoredRows::plus));
     }
 
     /**
@@ -176,15 +180,6 @@ public record Findings(
     }
 
     static Message inWords(Total total) {
-        return Message.of("reading.total")
-                .with("line", total.line())
-                .with("label", total.label())
-                .with(
-                        "verdict",
-                        switch (total.verdict()) {
-                            case AGREES -> Message.of("reading.total.agrees");
-                            case DISAGREES -> Message.of("reading.total.disagrees");
-                            case UNCHECKED -> Message.of("reading.total.unchecked");
-                        });
+        return Message.of("reading.total-left-out").with("line", total.line()).with("label", total.label());
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.engine.layout;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
+import io.landfall.contract.reading.Total;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.Delimiters;
 import io.landfall.engine.layout.header.GuessedHeader;
@@ -23,6 +24,7 @@ import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.Sheet;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -231,6 +233,19 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
                         .map(field -> field < 0 ? -1 : columnOfField[field])
                         .toArray())
                 .withPeriods(fields.periods());
+    }
+
+    /** The same for the values of a total. */
+    Total onSheet(Total total) {
+        int[] fields = fieldOfColumn(columns, List.of());
+        Map<String, String> values = new HashMap<>();
+        for (int column = 0; column < fields.length; column++) {
+            String value = total.values().get(String.valueOf(fields[column]));
+            if (value != null) {
+                values.put(String.valueOf(column), value);
+            }
+        }
+        return total.withValues(values);
     }
 
     /** What its title lines say. */

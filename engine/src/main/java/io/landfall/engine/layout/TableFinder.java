@@ -9,6 +9,7 @@ import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
+import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.form.FormLines;
@@ -184,7 +185,11 @@ public final class TableFinder {
                         LeftOut.Kind.BLANK,
                         head.sheet().emptyLines(columns.frame().bodyLine())),
                 false);
-        return table.withFields(head.onSheet(table.fields()).withMergedOnce(mergedOnce));
+        return table.total()
+                .map(head::onSheet)
+                .map(table::withTotal)
+                .orElse(table)
+                .withFields(head.onSheet(table.fields()).withMergedOnce(mergedOnce));
     }
 
     private Table ofGrid(Source head, Columns columns, Grid body, LeftOut blank, boolean sampled) throws IOException {
@@ -206,6 +211,7 @@ public final class TableFinder {
         }
         sorted.account().notes(declaredLines(frame)).forEach(decisions::note);
         sorted.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
+        decisions.check(FileChecks.ofTotal(sorted.total()));
         Lines lines = sorted.account().lines(frame);
         UnreadValues.check(without(records, lines), frame, columns.ofField(), terms);
         FormLines.check(records, without(records, lines), columns.ofField(), terms);

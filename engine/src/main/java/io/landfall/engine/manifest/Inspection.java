@@ -86,15 +86,15 @@ public record Inspection(
             Map<String, String> all = new HashMap<>(answers);
             all.keySet().removeIf(ids.negate());
             found.answers().forEach(all::putIfAbsent);
-            return new TableLayout(found.format(), found.charset(), found.tables(), all, found.rowDigest());
+            return found.withAnswers(all);
         });
         return new Inspection(charset, header, entries, ranges, notes, companions, answered, parameters, growth);
     }
 
     /** The same with a digest in its layout. */
     public Inspection withRowDigest(String digest) {
-        Optional<TableLayout> digested = layout.map(
-                found -> new TableLayout(found.format(), found.charset(), found.tables(), found.answers(), digest));
+        Optional<TableLayout> digested = layout.map(found -> new TableLayout(
+                found.format(), found.charset(), found.tables(), found.answers(), digest, found.checks()));
         return new Inspection(charset, header, entries, ranges, notes, companions, digested, parameters, growth);
     }
 

@@ -2,11 +2,14 @@ package io.landfall.engine.trial;
 
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.check.FileChecks;
+import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.LocalInspection;
@@ -46,6 +49,7 @@ import java.util.function.Consumer;
  * @param stored the first rows that would be stored
  * @param skipped rows that a step or the SQL leaves out
  * @param notes what the file's sender should read, with the verdict of a run
+ * @param checks of the stored rows; the notes have the failed ones too
  * @param results the rows of the result tables that the file would get
  */
 public record ContractTrial(
@@ -56,6 +60,7 @@ public record ContractTrial(
         long skipped,
         Optional<TableLayout> layout,
         List<Message> notes,
+        CheckList checks,
         Map<String, String> parameters,
         Map<ResultTable, List<Map<String, Optional<Object>>>> results) {
     /** Copies the list. */
@@ -132,6 +137,11 @@ public record ContractTrial(
         if (layout.isPresent()) {
             layout = Optional.of(findings[0].judge(layout.get(), landed.header(), contract, notes::add));
         }
+        UnstoredRows unstored = findings[0].unstored().orElse(UnstoredRows.NONE);
+        CheckList checks = new CheckList(
+                layout.map(found -> FileChecks.ofStoredRows(found, unstored, counts[0] - counts[2], contract))
+                        .orElse(List.of()));
+        notes.addAll(0, checks.reasons());
         try {
             findings[0].judgeZeros(contract, layout.map(TableLayout::answers).orElse(Map.of()), notes::add);
         } catch (UnreadableFileException e) {
@@ -148,6 +158,7 @@ public record ContractTrial(
                 counts[0] - counts[1] - counts[2],
                 layout,
                 notes,
+                checks,
                 landed.parameters(),
                 results);
     }

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Spelling;
 import io.landfall.contract.reading.Table;
+import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.key.SeenKeys;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.manifest.LandedFile;
@@ -60,8 +61,10 @@ public final class Validation {
                 batch, current.key().dialect(), current.validator().cells());
         TypedBatch typed = current.validator().validate(batch);
         Map<Integer, Findings.Zeros> zeros = LeadingZeros.in(batch, typed);
-        if (!replaced.isEmpty() || !zeros.isEmpty()) {
-            typed.found(new Findings(Map.of(), Optional.empty(), replaced, zeros));
+        Optional<UnstoredRows> unstored =
+                UnstoredAmounts.in(batch, typed, current.validator().cells());
+        if (!replaced.isEmpty() || !zeros.isEmpty() || unstored.isPresent()) {
+            typed.found(new Findings(Map.of(), Optional.empty(), replaced, zeros, unstored));
         }
         current.screen()
                 .ifPresent(screen ->

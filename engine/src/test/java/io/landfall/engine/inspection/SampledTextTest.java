@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.Reading;
 import io.landfall.engine.layout.Sales;
@@ -46,7 +47,17 @@ class SampledTextTest {
         Reading reading = read(Sales.ASK, text);
         assertThat(reading.rows()).hasSize(36_000);
         assertThat(reading.trial().layout().orElseThrow().inWords().english())
-                .isEqualTo("UTF-8, semicolons, header in line 2, total in line 36003, agrees");
+                .isEqualTo("UTF-8, semicolons, header in line 2, total in line 36003");
+        assertThat(reading.trial().checks().checks())
+                .extracting(Check::state)
+                .containsExactly(Check.State.HOLDS, Check.State.NOT_CHECKED, Check.State.NOT_CHECKED);
+        assertThat(read(Sales.ASK, text.replaceFirst("2025-03-02", "2025-03-32"))
+                        .trial()
+                        .checks()
+                        .failures())
+                .singleElement()
+                .asString()
+                .contains("20.25 of 'Amount'");
         assertThatThrownBy(() -> read(Sales.ASK, text.replace("144000", "144001")))
                 .hasMessageContaining("add up to 144000");
     }

@@ -3,6 +3,7 @@ package io.landfall.engine.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Check;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,7 @@ class PrintedTablesTest {
                 .startsWith("2025-05-11|City water|card|100.25")
                 .endsWith("2025-05-25|Bakery|card|1500.25");
         assertThat(read.rejected()).isZero();
-        assertThat(read.notes()).anyMatch(note -> note.contains("it agrees"));
+        assertThat(read.trial().checks().checks().get(0).state()).isEqualTo(Check.State.HOLDS);
     }
 
     @ParameterizedTest

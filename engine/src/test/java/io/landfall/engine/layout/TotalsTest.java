@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import java.io.IOException;
 import java.util.List;
@@ -35,7 +36,8 @@ class TotalsTest {
             Reading reading = Reading.of(contract, HEADER + BODY + total);
             assertThat(reading.rows()).isEqualTo(ROWS);
             assertThat(reading.trial().layout().orElseThrow().inWords().english())
-                    .isEqualTo("UTF-8, commas, header in line 1, total in line 5, agrees");
+                    .isEqualTo("UTF-8, commas, header in line 1, total in line 5");
+            assertThat(reading.trial().checks().checks().get(0).state()).isEqualTo(Check.State.HOLDS);
         }
     }
 

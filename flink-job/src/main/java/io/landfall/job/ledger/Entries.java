@@ -53,6 +53,7 @@ final class Entries {
         LedgerEntry.Builder copy = withoutRows(entry, new UnitRef(entry.file().dataset(), entry.unit()), entry.file())
                 .ranges(entry.ranges())
                 .steps(entry.steps())
+                .checks(entry.checks())
                 .codedNotes(entry.codedNotes());
         entry.timings().forEach(copy::time);
         return copy;
@@ -81,6 +82,7 @@ final class Entries {
         return withoutRows(entry, UnitRef.of(file), file)
                 .ranges(entry.ranges())
                 .firstRejects(entry.firstRejects())
+                .checks(entry.checks())
                 .codedNotes(entry.codedNotes())
                 .failed(entry.failure().orElseThrow());
     }

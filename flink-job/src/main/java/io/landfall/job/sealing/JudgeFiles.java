@@ -2,6 +2,7 @@ package io.landfall.job.sealing;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PreprocessStep;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -10,6 +11,10 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.check.FileChecks;
+import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
@@ -141,9 +146,9 @@ final class JudgeFiles {
             throws IOException {
         entry.ranges(result.ranges());
         List<Message> notes = new ArrayList<>(file.codedNotes());
-        notes.addAll(BrokenRules.notes(
-                contract, result.warnings(), Unusual.FINE.equals(answers.get(Unusual.questionId(file.file())))));
-        notes.removeIf(RunVerdict::isNote);
+        boolean isConfirmed = Unusual.FINE.equals(answers.get(Unusual.questionId(file.file())));
+        notes.addAll(BrokenRules.notes(contract, result.warnings(), isConfirmed));
+        notes.removeIf(note -> RunVerdict.isNote(note) || CheckList.isReason(note));
         if (result.failure().isEmpty()) {
             notes.addAll(Corrections.read(hdfs, file.corrections())
                     .notes(contract, result.findings().orElse(Findings.NONE).replaced()));
@@ -153,11 +158,18 @@ final class JudgeFiles {
                 .filter(most -> file.bytes() > most)
                 .ifPresent(most -> notes.add(0, OversizedNote.of(file.bytes(), most)));
         Optional<Failure> question = Optional.empty();
+        List<Check> checks = List.of();
         try {
             Findings findings = result.findings().orElse(Findings.NONE);
             Map<String, String> all = new HashMap<>(answers);
             if (file.layout().isPresent()) {
-                entry.layout(Optional.of(findings.judge(file.layout().get(), file.header(), contract, notes::add)));
+                TableLayout layout = findings.judge(file.layout().get(), file.header(), contract, notes::add);
+                entry.layout(Optional.of(layout));
+                checks = FileChecks.ofStoredRows(
+                        layout,
+                        findings.unstored().orElse(UnstoredRows.NONE),
+                        entry.rows().read() - entry.rows().stored(),
+                        contract);
                 all.putAll(file.layout().get().answers());
             }
             findings.judgeZeros(contract, all, notes::add);
@@ -172,6 +184,8 @@ final class JudgeFiles {
                     .or(() -> undated(contract, result));
         }
         if (failure.isEmpty()) { // first, since an event has only the first notes
+            entry.checks(checks);
+            notes.addAll(0, isConfirmed ? List.of() : new CheckList(checks).reasons());
             RunVerdict.of(result.warnings()).ifPresent(run -> notes.add(0, run.note()));
         }
         entry.codedNotes(notes);

@@ -45,8 +45,8 @@ import java.util.stream.Stream;
 public final class FindUnusual {
     private static final String STAGE = "sealing";
 
-    /** These notes come from the history, which decides about them anew. */
-    private static final Set<String> DOUBTS = Set.of("unusual.doubt", "unusual.repeats");
+    /** These notes come from the history and the checks, which decide about them anew. */
+    private static final Set<String> DOUBTS = Set.of("unusual.doubt", "unusual.repeats", "unusual.check");
 
     private final Commits commits;
     private final FileHistory history;

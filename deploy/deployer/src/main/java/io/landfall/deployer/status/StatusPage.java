@@ -2,6 +2,7 @@ package io.landfall.deployer.status;
 
 import static io.landfall.contract.internal.history.FileStatus.AMBER;
 
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileReading;
@@ -122,7 +123,14 @@ public final class StatusPage {
     public List<String> details(DatasetFiles dataset, LedgerEntry entry) {
         List<String> facts = new ArrayList<>();
         FileReading.of(entry).ifPresent(reading -> facts.addAll(Message.inEnglish(reading.lines())));
-        entry.notes().forEach(note -> facts.add("note: " + note));
+        if (entry.status() == LedgerEntry.Status.SEALED) {
+            CheckList checks = new CheckList(entry.checks());
+            checks.failures().forEach(failure -> facts.add("check failed: " + failure));
+            checks.withoutFailures().ifAny().ifPresent(others -> facts.add("checks: " + others));
+        }
+        entry.codedNotes().stream()
+                .filter(note -> !CheckList.isReason(note))
+                .forEach(note -> facts.add("note: " + note));
         entry.allAnswers().forEach((question, choice) -> facts.add("answer to " + question + ": " + choice));
         List<String> lines =
                 new ArrayList<>(List.of(file(dataset.status(entry), 0).strip()));

@@ -346,9 +346,7 @@ public final class Totals {
 
     private boolean found(Row row, Verdict verdict) {
         Map<String, String> values = new HashMap<>();
-        if (sampled) {
-            shape.numbers(row).forEach((field, text) -> values.put(String.valueOf(field), text));
-        }
+        shape.numbers(row).forEach((field, text) -> values.put(String.valueOf(field), text));
         last = Optional.of(new Total(row.line(), label(row), values, verdict));
         mark();
         return true;

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Removes a value from the notes and questions of files that don't have it themselves. What decides about rows is left alone. */
 final class EraseQuotes {
     private static final Set<String> FOR_PEOPLE =
-            Set.of("notes", "codedNotes", "message", "coded", "text", "label", "rows");
+            Set.of("notes", "codedNotes", "message", "coded", "text", "label", "rows", "detail");
     private static final Set<String> NAMES = Set.of("code", "file", "column");
     private static final TextNode ERASED = TextNode.valueOf("…");
 

@@ -9,6 +9,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.correction.CarriedCorrections;
 import io.landfall.engine.correction.CarriedCorrections.Reading;
 import io.landfall.engine.hdfs.Hdfs;
@@ -73,7 +74,8 @@ final class EarlierReading {
         }
         LandedFile now = file.landed(Optional.of(raw), Optional.empty());
         LedgerEntry base = madeFor(claim.reprocess().orElseThrow().source(now.file()), kept);
-        if (base.layout().equals(now.layout()) && base.contractSha256().equals(contract.sha256())) {
+        if (base.layout().equals(now.layout().map(TableLayout::withoutChecks))
+                && base.contractSha256().equals(contract.sha256())) {
             return file;
         }
         Original original = hdfs.original(raw, now.bytes());

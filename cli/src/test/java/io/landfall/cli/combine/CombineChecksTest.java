@@ -1,0 +1,77 @@
+package io.landfall.cli.combine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.landfall.cli.context.ToolContext;
+import io.landfall.cli.context.VerbLine;
+import io.landfall.deployer.terminal.Terminal;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CombineChecksTest {
+    private static final String HEADER = "day,amount\n";
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void aFailedCheckIsAWarningThatLeavesTheExitCode() throws IOException {
+        Files.writeString(root.resolve("sales.odcs.yaml"), """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: sales
+                version: 1.0.0
+                status: active
+                schema:
+                  - name: rows
+                    properties:
+                      - {name: day, logicalType: date}
+                      - {name: amount, logicalType: number, physicalType: "decimal(18,2)"}
+                customProperties:
+                  - {property: landfall.reading, value: ask}
+                  - {property: landfall.unusual, value: ignore}
+                """);
+        Path in = Files.createDirectory(root.resolve("in"));
+        Files.writeString(
+                in.resolve("march.csv"),
+                HEADER + "2026-03-01,11.50\n2026-03-32,20.25\n2026-03-03,47.00\nTotal,78.75\n");
+        Files.writeString(in.resolve("april.csv"), HEADER + "2026-04-01,40.00\n2026-04-02,50.00\n");
+
+        JsonNode result = new ObjectMapper()
+                .readTree(combine("in", "--out", "all.csv", "--contract", "sales.odcs.yaml", "--json"));
+
+        assertThat(result.get("checks"))
+                .extracting(file ->
+                        file.get("file").asText() + " " + file.get("state").asText())
+                .containsExactly("april.csv holds", "march.csv fails");
+        assertThat(result.get("warnings")).singleElement().asString().contains("march.csv", "20.25 of 'amount'");
+        assertThat(combine("in", "--out", "all.csv", "--contract", "sales.odcs.yaml"))
+                .contains("april.csv: passed: no row is a sum of others", "march.csv: failed")
+                .containsOnlyOnce("20.25 of 'amount'");
+    }
+
+    private String combine(String... arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Terminal terminal = new Terminal(
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
+                false,
+                false);
+        ToolContext context =
+                new ToolContext(root, root, root, "", terminal.out(), terminal.err(), Clock.systemUTC(), false);
+        assertThat(VerbLine.literal(new CombineCommand(context, terminal, InputStream.nullInputStream()))
+                        .execute(arguments))
+                .isZero();
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}

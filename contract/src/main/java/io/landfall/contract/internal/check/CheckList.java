@@ -1,0 +1,123 @@
+package io.landfall.contract.internal.check;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.Check.Kind;
+import io.landfall.contract.reading.Check.State;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The checks of one file, one of each kind. A kind that was not reported is not checked. */
+public record CheckList(List<Check> checks) {
+    /** Adds the missing kinds. */
+    public CheckList {
+        List<Check> reported = checks;
+        checks = Stream.of(Kind.values())
+                .map(kind -> reported.stream()
+                        .filter(check -> check.kind() == kind)
+                        .findFirst()
+                        .orElse(new Check(kind, State.NOT_CHECKED)))
+                .toList();
+    }
+
+    /** The worst state. */
+    public State state() {
+        return checks.stream().map(Check::state).max(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /** The one state that stands beside the file. */
+    public Message title() {
+        return switch (state()) {
+            case FAILS -> Message.of("check.title.failed");
+            case NOT_CHECKED ->
+                in(State.HOLDS).isEmpty() ? Message.of("check.title.none") : Message.of("check.title.partly");
+            case HOLDS -> Message.of("check.title.passed");
+            case NOT_APPLICABLE -> Message.of("check.title.not-applicable");
+        };
+    }
+
+    /** What passed and what was not checked, on one line; empty if there is neither. */
+    public Message withoutFailures() {
+        return Message.all(Stream.of(State.HOLDS, State.NOT_CHECKED)
+                .filter(state -> !in(state).isEmpty())
+                .map(state -> Message.of("check.group")
+                        .with("state", called(state))
+                        .with("claims", in(state).stream().map(CheckList::brief).toList()))
+                .toList());
+    }
+
+    private static Message brief(Check check) {
+        return check.state() == State.HOLDS || check.detail().isEmpty()
+                ? claim(check.kind())
+                : Message.of("check.with-detail")
+                        .with("claim", claim(check.kind()))
+                        .with("detail", check.detail());
+    }
+
+    /** Each failed check, with what to do. */
+    public List<Message> failures() {
+        return in(State.FAILS).stream().map(CheckList::failure).toList();
+    }
+
+    private static Message failure(Check check) {
+        return switch (check.kind()) {
+            case OWN_TOTAL -> Message.of("check.own-total.fails").with("detail", check.detail());
+            case NO_SUMS_AMONG_ROWS -> Message.of("check.no-sums.fails").with("detail", check.detail());
+            case NOTHING_LEFT_BEHIND -> Message.of("check.nothing-left.fails").with("detail", check.detail());
+        };
+    }
+
+    /** The failures as notes that make the file amber. */
+    public List<Message> reasons() {
+        return failures().stream()
+                .map(failure -> Message.of("unusual.check").with("failure", failure))
+                .toList();
+    }
+
+    /** Whether a note is one of the {@link #reasons()}. */
+    public static boolean isReason(Message note) {
+        return note.code().equals("unusual.check");
+    }
+
+    private List<Check> in(State state) {
+        return checks.stream().filter(check -> check.state() == state).toList();
+    }
+
+    /** What is true if a check of this kind holds. */
+    public static Message claim(Kind kind) {
+        return switch (kind) {
+            case OWN_TOTAL -> Message.of("check.own-total");
+            case NO_SUMS_AMONG_ROWS -> Message.of("check.no-sums");
+            case NOTHING_LEFT_BEHIND -> Message.of("check.nothing-left");
+        };
+    }
+
+    /** A state for people. */
+    public static Message called(State state) {
+        return switch (state) {
+            case HOLDS -> Message.of("check.state.passed");
+            case FAILS -> Message.of("check.state.failed");
+            case NOT_CHECKED -> Message.of("check.state.not-checked");
+            case NOT_APPLICABLE -> Message.of("check.state.not-applicable");
+        };
+    }
+
+    /** A kind or a state for programs, such as {@code own-total}. */
+    public static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** As the command line prints them. */
+    public ArrayNode json() {
+        ArrayNode json = JsonNodeFactory.instance.arrayNode();
+        checks.forEach(check -> json.addObject()
+                .put("kind", word(check.kind()))
+                .put("state", word(check.state()))
+                .put("detail", check.detail().ifAny().map(Message::english).orElse(null)));
+        return json;
+    }
+}
