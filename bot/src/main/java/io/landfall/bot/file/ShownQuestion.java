@@ -73,7 +73,7 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
     public boolean isRecommended(int place) {
         return first.doubt()
                 .map(doubt -> doubt.options().get(place).answer() == doubt.recommended())
-                .orElse(place == 0);
+                .orElseGet(() -> place == question().recommendation());
     }
 
     /** What an answer does. */

@@ -96,7 +96,7 @@ public final class CombineCommand implements Callable<Integer> {
             new Summary(terminal, context.folder()).print(result, yes);
         }
         if (!result.isComplete()) {
-            terminal.complain(terminal.bad(missing(result)));
+            terminal.complain(terminal.bad(missing(result, yes)));
         }
         return result.isComplete() ? 0 : INCOMPLETE;
     }
@@ -148,11 +148,13 @@ public final class CombineCommand implements Callable<Integer> {
         return Optional.of(new Document(String.valueOf(file.getFileName()), ContractReader.complete(file)));
     }
 
-    private static String missing(Result result) {
+    private static String missing(Result result, boolean tookRecommended) {
         int files = result.remarks().refused.size() + result.remarks().waiting.size();
         return (files == 0 ? "The result is not final." : "The result lacks " + Summary.count(files, "file") + ".")
                 + (result.hasOpenQuestions()
-                        ? " Answer the questions on a terminal, or add --yes to take the recommended answers."
+                        ? tookRecommended
+                                ? " No answer is recommended for the open questions. Answer them on a terminal, without --yes."
+                                : " Answer the questions on a terminal, or add --yes to take the recommended answers."
                         : "")
                 + (result.remarks().refused.isEmpty()
                         ? ""

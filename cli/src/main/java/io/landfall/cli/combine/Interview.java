@@ -4,10 +4,12 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
 import io.landfall.deployer.status.DatasetFiles;
 import io.landfall.deployer.status.OpenQuestion;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.engine.draft.Questions;
+import io.landfall.engine.question.DraftQuestions;
 import io.landfall.job.control.DirectAnswers;
 import io.landfall.job.direct.DirectJob;
 import java.io.BufferedReader;
@@ -19,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -34,7 +35,6 @@ final class Interview implements Questions {
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<String, String> unseen = new TreeMap<>();
     private Mode mode;
-    private boolean isAnswered;
 
     enum Mode {
         ASK,
@@ -62,31 +62,18 @@ final class Interview implements Questions {
     }
 
     @Override
-    public int choose(Message question, List<Message> answers, int preselected) {
-        List<String> lines = new ArrayList<>(List.of(terminal.busy(Terminal.plain(question.english()))));
-        for (int i = 0; i < answers.size(); i++) {
-            lines.add("  " + (i + 1) + ") " + Terminal.plain(answers.get(i).english()));
+    public Optional<Choice> choose(Question question) {
+        String text = question.text().english();
+        List<String> lines = new ArrayList<>(List.of(terminal.busy(Terminal.plain(text))));
+        for (Choice choice : question.choices()) {
+            lines.add("  " + lines.size() + ") " + Terminal.plain(choice.label().english()));
         }
-        OptionalInt chosen = decide(lines, answers, preselected);
-        isAnswered = chosen.isPresent();
-        // One that is left open stays in the contract, and the files that it matters for ask it again.
-        chosen.ifPresent(answer -> decisions.add(
-                new Decision(question.english(), Optional.of(answers.get(answer).english()))));
-        return chosen.orElse(preselected);
-    }
-
-    @Override
-    public int chooseForAll(Message question, List<Message> answers, int preselected) {
-        int chosen = choose(question, answers, preselected);
-        if (!isAnswered) {
-            decisions.add(new Decision(question.english(), Optional.empty()));
+        Optional<Choice> chosen = decide(lines, question);
+        // Any other that is left open stays in the contract, and the files that it matters for ask it again.
+        if (chosen.isPresent() || DraftQuestions.isOnlyOfDrafts(question)) {
+            decisions.add(new Decision(text, chosen.map(choice -> choice.label().english())));
         }
         return chosen;
-    }
-
-    @Override
-    public boolean isAnswered() {
-        return isAnswered;
     }
 
     /** Goes through the questions of a dataset's files, until none is left that has not been put. */
@@ -118,13 +105,9 @@ final class Interview implements Questions {
     }
 
     private void put(DirectJob job, OpenQuestion open) throws IOException, InterruptedException {
-        List<Question.Choice> choices = open.question().choices();
-        OptionalInt chosen = decide(
-                open.withoutCommand(terminal, "files"),
-                choices.stream().map(Question.Choice::label).toList(),
-                0);
+        Optional<Choice> chosen = decide(open.withoutCommand(terminal, "files"), open.question());
         if (chosen.isPresent()) {
-            Question.Choice choice = choices.get(chosen.getAsInt());
+            Choice choice = chosen.get();
             Optional<Message> refusal = DirectAnswers.answer(job, open.dataset(), open.question(), choice);
             if (refusal.isPresent()) {
                 progress.clear();
@@ -139,22 +122,24 @@ final class Interview implements Questions {
         }
     }
 
-    private OptionalInt decide(List<String> lines, List<Message> answers, int recommended) {
+    private Optional<Choice> decide(List<String> lines, Question question) {
         if (mode != Mode.ASK) {
-            return mode == Mode.RECOMMENDED ? OptionalInt.of(recommended) : OptionalInt.empty();
+            return question.recommended().filter(any -> mode == Mode.RECOMMENDED);
         }
         progress.clear();
         lines.forEach(terminal::complain);
         while (true) {
-            terminal.err().print("Your answer, 1 to " + answers.size() + " [Enter: " + (recommended + 1) + "]: ");
+            String enter = question.recommendsNone() ? "" : " [Enter: " + (question.recommendation() + 1) + "]";
+            terminal.err().print("Your answer, 1 to " + question.choices().size() + enter + ": ");
             terminal.err().flush();
             Optional<String> typed = readLine();
             if (typed.isEmpty()) {
                 mode = Mode.LEAVE_OPEN;
                 terminal.complain("");
-                return OptionalInt.empty();
+                return Optional.empty();
             }
-            OptionalInt chosen = typed.get().isEmpty() ? OptionalInt.of(recommended) : meant(typed.get(), answers);
+            Optional<Choice> chosen =
+                    typed.get().isEmpty() ? question.recommended() : meant(typed.get(), question.choices());
             if (chosen.isPresent()) {
                 terminal.complain("");
                 return chosen;
@@ -165,13 +150,13 @@ final class Interview implements Questions {
     }
 
     /** The answer with this number, or the only one that begins with these letters. */
-    private static OptionalInt meant(String typed, List<Message> answers) {
+    private static Optional<Choice> meant(String typed, List<Choice> answers) {
         int[] fitting = IntStream.range(0, answers.size())
                 .filter(i -> Character.isLetter(typed.charAt(0))
-                        ? answers.get(i).english().regionMatches(true, 0, typed, 0, typed.length())
+                        ? answers.get(i).label().english().regionMatches(true, 0, typed, 0, typed.length())
                         : typed.equals(String.valueOf(i + 1)))
                 .toArray();
-        return fitting.length == 1 ? OptionalInt.of(fitting[0]) : OptionalInt.empty();
+        return fitting.length == 1 ? Optional.of(answers.get(fitting[0])) : Optional.empty();
     }
 
     /** Empty after Ctrl-D. */

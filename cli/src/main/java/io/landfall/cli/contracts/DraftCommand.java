@@ -5,9 +5,9 @@ import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.draft.ContractDraft;
-import io.landfall.engine.draft.Questions;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -94,8 +94,8 @@ public final class DraftCommand implements Callable<Integer> {
         for (String file : names) {
             files.add(context.file(file));
         }
-        ContractDraft draft =
-                ContractDraft.of(files, dataset, charset, asks ? this::ask : yes ? this::assume : new LeaveOpen());
+        ContractDraft draft = ContractDraft.of(
+                files, dataset, charset, asks ? this::ask : yes ? this::assume : question -> Optional.empty());
         if (out.isPresent()) {
             Path target = context.folder().resolve(out.get());
             Files.writeString(target, draft.yamlWithRemarks(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -122,19 +122,6 @@ public final class DraftCommand implements Callable<Integer> {
                                 : "To use the contract, add --out datasets/" + name + ".odcs.yaml");
     }
 
-    /** Answers nothing. */
-    private static final class LeaveOpen implements Questions {
-        @Override
-        public int choose(Message question, List<Message> answers, int preselected) {
-            return preselected;
-        }
-
-        @Override
-        public boolean isAnswered() {
-            return false;
-        }
-    }
-
     private static boolean isCharset(String name) {
         try {
             return Charset.isSupported(name);
@@ -143,28 +130,34 @@ public final class DraftCommand implements Callable<Integer> {
         }
     }
 
-    private int ask(Message question, List<Message> answers, int preselected) {
-        context.err().println(question);
-        for (int i = 0; i < answers.size(); i++) {
-            context.err().println("  " + (i + 1) + "  " + answers.get(i) + (i == preselected ? "  [Enter]" : ""));
+    private Optional<Choice> ask(Question question) {
+        List<Choice> choices = question.choices();
+        context.err().println(question.text());
+        for (int i = 0; i < choices.size(); i++) {
+            context.err()
+                    .println("  " + (i + 1) + "  " + choices.get(i).label()
+                            + (i == question.recommendation() ? "  [Enter]" : ""));
         }
         try {
             BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
             String line = in.readLine();
             String answer = line == null ? "" : line.strip();
-            for (int i = 0; i < answers.size(); i++) {
+            for (int i = 0; i < choices.size(); i++) {
                 if (answer.equals(String.valueOf(i + 1))) {
-                    return i;
+                    return Optional.of(choices.get(i));
                 }
             }
-            return preselected;
+            return question.recommended();
         } catch (IOException e) {
-            return preselected; // there is no one to answer
+            return question.recommended(); // there is no one to answer
         }
     }
 
-    private int assume(Message question, List<Message> answers, int preselected) {
-        context.err().println(question + " Assumed: " + answers.get(preselected) + ".");
-        return preselected;
+    private Optional<Choice> assume(Question question) {
+        String outcome = question.recommended()
+                .map(choice -> "Assumed: " + choice.label())
+                .orElse("No answer is recommended, so it stays open");
+        context.err().println(question.text() + " " + outcome + ".");
+        return question.recommended();
     }
 }

@@ -49,6 +49,7 @@ final class TrialJson {
         question.ifPresent(each -> each.choices()
                 .forEach(choice -> answers.addObject()
                         .put("text", choice.label().english())
+                        .put("recommended", each.recommended().equals(Optional.of(choice)))
                         .putPOJO("columns", choice.columns())
                         .putPOJO("rows", choice.rows())));
         file.put(

@@ -14,7 +14,6 @@ import io.landfall.contract.reading.Question;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
-import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractEffects;
 import io.landfall.engine.trial.ContractTrial;
@@ -179,11 +178,12 @@ public final class TryCommand implements Callable<Integer> {
         Map<String, String> answers = new HashMap<>();
         while (true) {
             Outcome outcome = outcome(contract, name, answers);
-            Optional<Question> open = outcome.question().filter(question -> yes && !answers.containsKey(question.id()));
+            Optional<Question> open = outcome.question()
+                    .filter(question -> yes && !question.recommendsNone() && !answers.containsKey(question.id()));
             if (open.isEmpty()) {
                 return outcome;
             }
-            answers.put(open.get().id(), Decisions.Asker.ASSUME.ask(open.get()));
+            answers.put(open.get().id(), open.get().recommended().orElseThrow().value());
         }
     }
 

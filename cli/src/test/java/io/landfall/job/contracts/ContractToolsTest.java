@@ -110,6 +110,17 @@ class ContractToolsTest {
     }
 
     @Test
+    void aFileWaitsAlsoWithYesIfNoAnswerIsRecommended() throws IOException {
+        assertThat(run("draft", "pumps.csv", "--out", "pumps.odcs.yaml")).isZero();
+        Files.writeString(
+                folder.resolve("later.csv"), "pump,pressure\nA,1.5\nB,2.5\n\nvalve,load\nC,3.1\nD,4.7\nE,1.2\n");
+
+        assertThat(run("try", "pumps.odcs.yaml", "later.csv", "--yes", "--json"))
+                .isEqualTo(2);
+        assertThat(out()).contains("\"waiting\"", "\"recommended\":false").doesNotContain("\"recommended\":true");
+    }
+
+    @Test
     void checksAllContractsAndReportsMistakesWithTheirLines() throws IOException {
         assertThat(run("check")).isZero();
         assertThat(out()).isEqualTo("No mistakes: climate-daily, climate-hourly, vehicle-recording\n");

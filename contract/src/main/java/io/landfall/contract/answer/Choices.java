@@ -58,7 +58,7 @@ public final class Choices {
                 beginning(question.scope(), MAX_NAME_LENGTH),
                 question.text().shortened(),
                 choices,
-                question.recommendsNone());
+                question.recommendation());
     }
 
     private static List<String> cells(List<String> row) {

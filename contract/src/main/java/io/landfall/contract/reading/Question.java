@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param subject what it is about, such as the name of a column; may be empty
  * @param scope a hash of the file's header, or of whatever else limits the files that one answer fits
  * @param choices two or three, the likeliest first
- * @param recommendsNone whether no choice is safe to take unseen; otherwise the first is recommended
+ * @param recommendation the index of the recommended choice; -1 if none is safe to take without a person
  */
 public record Question(
         Kind kind,
@@ -20,7 +20,7 @@ public record Question(
         String scope,
         Message text,
         List<Choice> choices,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean recommendsNone) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int recommendation) {
     /** Reason of the failure of a file that waits for an answer. */
     public static final String REASON = "question";
 
@@ -37,7 +37,7 @@ public record Question(
 
     /** One that recommends its first choice. */
     public Question(Kind kind, String subject, String scope, Message text, List<Choice> choices) {
-        this(kind, subject, scope, text, choices, false);
+        this(kind, subject, scope, text, choices, 0);
     }
 
     /** What can be asked. */
@@ -93,22 +93,39 @@ public record Question(
 
     /** The choice that may be taken without a person. */
     public Optional<Choice> recommended() {
-        return recommendsNone ? Optional.empty() : choices.stream().findFirst();
+        return recommendsNone()
+                ? Optional.empty()
+                : choices.stream().skip(recommendation).findFirst();
+    }
+
+    /** Whether only a person can answer. */
+    public boolean recommendsNone() {
+        return recommendation < 0;
+    }
+
+    /** The recommended choice, or else the first: what previews and trials assume. */
+    public Choice likeliest() {
+        return recommended().orElse(choices.get(0));
+    }
+
+    /** The same question, in which the choice with this index is recommended. */
+    public Question recommending(int index) {
+        return new Question(kind, subject, scope, text, choices, index);
     }
 
     /** The same question with the same order of choices, of which none is recommended. */
     public Question withoutRecommendation() {
-        return new Question(kind, subject, scope, text, choices, true);
+        return recommending(-1);
     }
 
     /** The same question in other words. */
     public Question withText(Message other) {
-        return new Question(kind, subject, scope, other, choices, recommendsNone);
+        return new Question(kind, subject, scope, other, choices, recommendation);
     }
 
     /** The same question with other choices, such as those with previews. */
     public Question withChoices(List<Choice> others) {
-        return new Question(kind, subject, scope, text, others, recommendsNone);
+        return new Question(kind, subject, scope, text, others, recommendation);
     }
 
     /** Equal for all files of a dataset that raise the same question. */

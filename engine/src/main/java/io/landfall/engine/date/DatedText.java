@@ -3,16 +3,18 @@ package io.landfall.engine.date;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.contract.text.NameSpellings;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.TitleQuestions;
 import io.landfall.format.source.UnreadableFileException;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -94,10 +96,7 @@ final class DatedText {
                 .toList();
         LocalDateTime date = candidates.size() == 1 ? candidates.get(0) : choose(candidates, decisions);
         if (ofData.isEmpty() && candidates.size() == 1) {
-            decisions.decide(question(
-                    text + "!",
-                    Message.of("date.printed").with("date", inWords(date)),
-                    List.of(new Choice("printed", Message.of("date.printed-is-date")), Decisions.refusal())));
+            decisions.decide(TitleQuestions.printedDate(source, DateSpellings.shape(text + "!"), inWords(date)));
         }
         return date;
     }
@@ -170,36 +169,25 @@ final class DatedText {
     }
 
     private DateOrder order(DateInText date, Decisions decisions) throws UnreadableFileException {
-        List<Choice> choices = new ArrayList<>();
-        date.meanings()
-                .forEach((order, day) -> choices.add(new Choice(order.name().toLowerCase(Locale.ROOT), inWords(day))));
+        Map<DateOrder, Message> meanings = new LinkedHashMap<>();
+        date.meanings().forEach((order, day) -> meanings.put(order, inWords(day)));
         String spelling = text.substring(date.start(), date.end());
-        Message question = Message.of("date.order").with("date", spelling).with("place", place());
-        return DateOrder.valueOf(
-                decisions.decide(question(spelling, question, choices)).toUpperCase(Locale.ROOT));
+        Question question =
+                TitleQuestions.dateOrder(source, DateSpellings.shape(spelling), spelling, place(), meanings);
+        return DateOrder.valueOf(decisions.decide(question).toUpperCase(Locale.ROOT));
     }
 
-    /** The answer is a position, so that it can hold for later texts of the same shape. */
     private LocalDateTime choose(List<LocalDateTime> dates, Decisions decisions) throws UnreadableFileException {
         if (dates.size() > MAX_CHOICES) {
             throw new UnreadableFileException(
                     FileDates.REASON, Message.of("date.many").with("place", place()));
         }
-        List<Choice> choices = IntStream.range(0, dates.size())
-                .mapToObj(i -> new Choice(String.valueOf(i + 1), inWords(dates.get(i))))
-                .toList();
-        Question question = question(
-                text + "?".repeat(dates.size()), Message.of("date.which").with("place", place()), choices);
+        Question question = TitleQuestions.whichDate(
+                source,
+                DateSpellings.shape(text + "?".repeat(dates.size())),
+                place(),
+                dates.stream().map(DatedText::inWords).toList());
         return dates.get(Integer.parseInt(decisions.decide(question)) - 1);
-    }
-
-    private Question question(String about, Message words, List<Choice> choices) {
-        return new Question(
-                Question.Kind.DATE_ORDER,
-                "file-date",
-                Decisions.scope(List.of(source.name(), DateSpellings.shape(about))),
-                words,
-                choices);
     }
 
     static Message inWords(LocalDateTime date) {

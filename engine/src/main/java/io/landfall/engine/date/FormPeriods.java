@@ -4,15 +4,12 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.TotalRules;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.TitleQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.source.UnreadableFileException;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -136,25 +133,9 @@ public final class FormPeriods {
         int months = text.months().orElse(usual);
         Optional<String> oddity = text.oddity(months == usual ? usual : 0);
         if (oddity.isPresent()) {
-            decisions.decide(new Question(
-                    Question.Kind.SECOND_TABLE,
-                    "period",
-                    Decisions.scope(List.of(oddity.get() + "/" + usual)),
-                    Message.of("title.other-period"),
-                    List.of(Decisions.refusal(), new Choice(Decisions.KEEP, Message.of("look.as-it-is")))));
+            decisions.decide(TitleQuestions.oddPeriod(oddity.get(), usual));
         } else if (months != usual) {
-            decisions.decide(new Question(
-                    Question.Kind.SECOND_TABLE,
-                    "period",
-                    Decisions.scope(List.of(months + "/" + usual)),
-                    Message.of("title.other-length")
-                            .with("months", shown(months))
-                            .with("usual", shown(usual)),
-                    List.of(Decisions.refusal(), new Choice(Decisions.KEEP, Message.of("look.as-it-is")))));
+            decisions.decide(TitleQuestions.otherLength(months, usual));
         }
-    }
-
-    private static String shown(int months) {
-        return months == 0 ? "<1" : String.valueOf(months);
     }
 }

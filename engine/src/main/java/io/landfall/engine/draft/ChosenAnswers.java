@@ -1,18 +1,21 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.message.Message;
-import io.landfall.contract.store.ProposedContract.Question;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.store.ProposedContract;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Answers questions by what somebody chose before, or else with the most likely answer, and keeps them. */
+/** Answers questions by what somebody chose before, leaves the others open, and keeps them all. */
 public final class ChosenAnswers implements Questions {
     private final List<Integer> chosen;
     private final Map<String, String> names;
     private final Map<String, String> matches;
-    private final List<Question> earlier;
-    private final List<Question> asked = new ArrayList<>();
+    private final List<ProposedContract.Question> earlier;
+    private final List<ProposedContract.Question> asked = new ArrayList<>();
 
     /**
      * Takes earlier choices.
@@ -30,7 +33,10 @@ public final class ChosenAnswers implements Questions {
      * @param earlier answered questions of another draft; their answers follow the chosen ones, up to the first new question
      */
     public ChosenAnswers(
-            List<Integer> chosen, Map<String, String> names, Map<String, String> matches, List<Question> earlier) {
+            List<Integer> chosen,
+            Map<String, String> names,
+            Map<String, String> matches,
+            List<ProposedContract.Question> earlier) {
         this.matches = Map.copyOf(matches);
         this.earlier = new ArrayList<>(earlier);
         this.chosen = new ArrayList<>(chosen);
@@ -38,10 +44,12 @@ public final class ChosenAnswers implements Questions {
     }
 
     @Override
-    public int choose(Message question, List<Message> answers, int preselected) {
+    public Optional<Choice> choose(Question question) {
+        List<Message> answers = question.choices().stream().map(Choice::label).toList();
+        int preselected = question.choices().indexOf(question.likeliest());
         if (asked.size() == chosen.size()) {
             earlier.stream()
-                    .filter(each -> each.text().equals(question.english()))
+                    .filter(each -> each.text().equals(question.text().english()))
                     .findFirst()
                     .ifPresent(same -> {
                         chosen.add(same.chosen());
@@ -50,18 +58,13 @@ public final class ChosenAnswers implements Questions {
         }
         int wanted = asked.size() < chosen.size() ? chosen.get(asked.size()) : preselected;
         int answer = wanted < answers.size() ? wanted : preselected;
-        asked.add(new Question(question, answers, answer));
-        return answer;
+        asked.add(new ProposedContract.Question(question.text(), answers, answer));
+        return asked.size() <= chosen.size() ? Optional.of(question.choices().get(answer)) : Optional.empty();
     }
 
     @Override
     public String name(String column) {
         return names.getOrDefault(column, column);
-    }
-
-    @Override
-    public boolean isAnswered() {
-        return asked.size() <= chosen.size();
     }
 
     @Override
@@ -75,7 +78,7 @@ public final class ChosenAnswers implements Questions {
     }
 
     /** What was asked so far. */
-    public List<Question> asked() {
+    public List<ProposedContract.Question> asked() {
         return List.copyOf(asked);
     }
 }

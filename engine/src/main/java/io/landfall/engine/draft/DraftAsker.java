@@ -3,9 +3,10 @@ package io.landfall.engine.draft;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.DraftQuestions;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -21,27 +22,21 @@ final class DraftAsker implements Decisions.Asker {
 
     /** The answer that is preselected. */
     static String likeliest(Question question) {
-        return choices(question).get(0).value();
-    }
-
-    private static List<Choice> choices(Question question) {
-        return question.choices().stream()
-                .filter(choice -> !choice.value().equals(Question.REFUSE))
-                .toList();
+        return DraftQuestions.withoutRefusal(question).likeliest().value();
     }
 
     @Override
     public String ask(Question question) {
-        List<Choice> choices = choices(question);
-        return given.computeIfAbsent(
-                question.id() + choices.stream().map(Choice::value).sorted().toList(), any -> {
-                    int chosen = questions.choose(
-                            question.text(), choices.stream().map(Choice::label).toList(), 0);
-                    if (!questions.isAnswered()) {
-                        open.add(question.kind().topic(""));
-                    }
-                    return choices.get(chosen).value();
-                });
+        Question offered = DraftQuestions.withoutRefusal(question);
+        String key = question.id()
+                + offered.choices().stream().map(Choice::value).sorted().toList();
+        return given.computeIfAbsent(key, any -> {
+            Optional<Choice> chosen = questions.choose(offered);
+            if (chosen.isEmpty()) {
+                open.add(question.kind().topic(""));
+            }
+            return chosen.orElse(offered.likeliest()).value();
+        });
     }
 
     /** The topics for {@code landfall.open}. */

@@ -1,9 +1,10 @@
 package io.landfall.engine.draft;
 
-import io.landfall.contract.message.Message;
 import io.landfall.engine.draft.ColumnProfile.Sign;
+import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.secondlook.UnreadValues;
+import io.landfall.engine.question.DraftQuestions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -31,13 +32,14 @@ final class DraftDoubts {
                         columns.stream().map(DraftDoubts::kind).toList(),
                         (field, text) -> columns.get(field).missingWords.contains(text))
                 .among(file.firstRows());
-        if (sign.isEmpty()) {
-            return false;
-        }
-        Message wait = Message.of("look.wait");
-        Message keep = Message.of("look.as-it-is");
-        List<Message> answers = sign.get().isUsable() ? List.of(keep, wait) : List.of(wait, keep);
-        return answers.get(questions.choose(sign.get().text(), answers, 0)).equals(wait) || !questions.isAnswered();
+        return sign.isPresent()
+                && questions
+                        .choose(DraftQuestions.unread(
+                                sign.get().subject(),
+                                sign.get().text(),
+                                sign.get().isUsable()))
+                        .filter(choice -> choice.value().equals(Decisions.KEEP))
+                        .isEmpty();
     }
 
     /** Codes, bounds and amounts in several currencies are understood, and are text on purpose. */

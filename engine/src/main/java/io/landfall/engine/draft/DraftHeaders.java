@@ -8,6 +8,7 @@ import io.landfall.engine.layout.header.HeaderHistory.Spelling;
 import io.landfall.engine.layout.header.PeriodAbove;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.question.DraftQuestions;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -156,11 +157,9 @@ final class DraftHeaders {
                         .with("earlier", Decisions.shown(match.earlier().header()))
                         .with("later", Decisions.shown(match.later().header())))
                 .toList();
-        int chosen = questions.chooseForAll(
-                Message.of("draft.renamed").with("count", matches.size()).with("pairs", pairs),
-                List.of(Message.of("draft.renamed.yes"), Message.of("draft.renamed.no")),
-                areLikelyApart ? 1 : 0);
-        if (chosen == 0) {
+        if (questions
+                .settle(DraftQuestions.renamed(matches.size(), pairs, areLikelyApart))
+                .equals(DraftQuestions.YES)) {
             matches.forEach(match -> join(match, questions));
         }
     }
@@ -172,14 +171,9 @@ final class DraftHeaders {
                 .toList();
         int chosen = candidates.size() < 2
                 ? 0
-                : questions.chooseForAll(
-                        Message.of("draft.continued")
-                                .with("column", Decisions.shown(match.earlier().header())),
-                        Stream.concat(
-                                        candidates.stream().map(later -> Message.text(Decisions.shown(later.header()))),
-                                        Stream.of(Message.of("draft.continued.none")))
-                                .toList(),
-                        0);
+                : Integer.parseInt(questions.settle(DraftQuestions.continued(
+                        match.earlier().header(),
+                        candidates.stream().map(Spelling::header).toList())));
         if (chosen < candidates.size()) {
             merge(keyOf(match.earlier()), keyOf(candidates.get(chosen)));
         }

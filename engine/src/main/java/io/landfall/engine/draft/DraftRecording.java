@@ -7,8 +7,8 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.recording.TimeBase.Unit;
-import io.landfall.contract.message.Message;
-import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.question.DraftQuestions;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -94,12 +94,9 @@ record DraftRecording(
         List<Unit> units = Stream.concat(Stream.of(time.unit()), Stream.of(Unit.values()))
                 .distinct()
                 .toList();
-        return units.get(questions.chooseForAll(
-                Message.of("run.unit")
-                        .with("column", Decisions.shown(time.column().header))
-                        .with("step", Math.round(time.times().step())),
-                units.stream().map(Unit::inWords).toList(),
-                0));
+        Question question = DraftQuestions.timeUnit(
+                time.column().header, Math.round(time.times().step()), units);
+        return units.get(Integer.parseInt(questions.settle(question)));
     }
 
     private static Optional<String> named(List<ColumnDraft> columns, String types, String names) {

@@ -8,9 +8,9 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.preset.SeriesDefaults;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
-import io.landfall.contract.message.Message;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.draft.SeenFile.Span;
+import io.landfall.engine.question.DraftQuestions;
 import io.landfall.engine.value.Vocabulary;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -304,10 +304,10 @@ final class DraftSeries {
 
     /** None if the files show nothing but additions. */
     List<Edit> edits(Questions questions) {
-        List<Message> answers = List.of(Message.of("draft.levels.yes"), Message.of("draft.levels.no"));
+
         if (kind == Kind.SNAPSHOTS
                 && needsConfirmation
-                && questions.chooseForAll(Message.of("draft.levels"), answers, 0) == 1) {
+                && !questions.settle(DraftQuestions.levels()).equals(DraftQuestions.YES)) {
             kind = Kind.ADDITIONS;
             date = date.filter(place -> place != DateSource.ROWS);
         }

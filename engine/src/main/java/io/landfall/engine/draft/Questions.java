@@ -1,28 +1,19 @@
 package io.landfall.engine.draft;
 
-import io.landfall.contract.message.Message;
-import java.util.List;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
 import java.util.Map;
+import java.util.Optional;
 
 /** Answers what a file alone can't answer. */
 @FunctionalInterface
 public interface Questions {
-    /**
-     * Chooses one of the answers.
-     *
-     * @param preselected index of the most likely answer
-     * @return index of the chosen answer
-     */
-    int choose(Message question, List<Message> answers, int preselected);
+    /** The chosen answer; empty if the question stays open. */
+    Optional<Choice> choose(Question question);
 
-    /** The same for a question that can't stay open in a contract, so that no file asks it again. */
-    default int chooseForAll(Message question, List<Message> answers, int preselected) {
-        return choose(question, answers, preselected);
-    }
-
-    /** Whether a person gave the last answer. If not, the question stays open in the contract. */
-    default boolean isAnswered() {
-        return true;
+    /** The value of the chosen answer, or else of the likeliest one. */
+    default String settle(Question question) {
+        return choose(question).orElse(question.likeliest()).value();
     }
 
     /** The name that somebody wants for a column, in the place of the one that its header gives. */

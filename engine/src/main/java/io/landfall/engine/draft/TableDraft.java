@@ -6,12 +6,12 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
-import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.secondlook.TitleUnit;
 import io.landfall.engine.layout.secondlook.UnreadValues;
+import io.landfall.engine.question.DraftQuestions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
@@ -109,11 +109,9 @@ final class TableDraft {
         boolean unpivots = periods.size() >= MIN_PERIODS
                 && !areNumbered(periods, lead.found().names())
                 && FoundRun.among(List.of(lead)).isEmpty()
-                && questions.chooseForAll(
-                                Message.of("sheet.cross").with("names", Phrases.first(periods, MIN_PERIODS)),
-                                List.of(Message.of("sheet.cross.keep"), Message.of("sheet.cross.rows")),
-                                0)
-                        == 1;
+                && !questions
+                        .settle(DraftQuestions.crossTable(Phrases.first(periods, MIN_PERIODS)))
+                        .equals(DraftQuestions.YES);
         List<FileSample> files = new ArrayList<>();
         for (FileSample sample : samples) {
             files.add(files.isEmpty() && !unpivots ? lead : sample.answered(asker, unpivots));

@@ -1,8 +1,7 @@
 package io.landfall.engine.draft;
 
-import io.landfall.contract.message.Message;
 import io.landfall.engine.draft.ColumnProfile.Sign;
-import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.DraftQuestions;
 import io.landfall.engine.value.Vocabulary;
 import java.util.HashMap;
 import java.util.List;
@@ -46,12 +45,8 @@ final class WordForNumber {
     }
 
     private static boolean isMissing(ColumnProfile column, Questions questions) {
-        return questions.chooseForAll(
-                        Message.of("look.word")
-                                .with("column", Decisions.shown(column.header))
-                                .with("word", column.firstWord),
-                        List.of(Message.of("look.word.missing"), Message.of("look.word.other")),
-                        0)
-                == 0;
+        return questions
+                .settle(DraftQuestions.missingWord(column.header, column.firstWord))
+                .equals(DraftQuestions.YES);
     }
 }

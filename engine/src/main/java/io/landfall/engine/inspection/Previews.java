@@ -13,6 +13,7 @@ import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.BatchPool;
 import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.question.LostRows;
 import io.landfall.engine.storage.schema.SampleRows;
 import io.landfall.engine.validation.Validation;
 import io.landfall.format.csv.RecordRange;
@@ -28,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Gives each answer to a question the first rows that it would store. */
+/** Gives each answer to a question the first rows that it would store, and applies {@link LostRows}. */
 final class Previews {
     private static final int ROWS = 3;
     private static final int MAX_COLUMNS = 6;
@@ -37,6 +38,9 @@ final class Previews {
     private static final Instant ANY_ARRIVAL = Instant.parse("2049-01-01T00:00:00Z");
 
     private static final FileRef ANY_FILE = new FileRef(Layout.NO_DATASET, "0".repeat(16), 1, "");
+
+    /** The first rows of a file, and the number of all. */
+    private record Preview(List<List<String>> first, long count) {}
 
     private Previews() {}
 
@@ -63,10 +67,13 @@ final class Previews {
                 .sorted()
                 .toList();
         List<Choice> choices = new ArrayList<>();
+        List<Long> counts = new ArrayList<>();
         for (Choice choice : question.choices()) {
             Map<String, String> assumed = new HashMap<>(answers);
             assumed.put(question.id(), choice.value());
-            List<List<String>> rows = rows(contract, original, assumed).stream()
+            Preview preview = preview(contract, original, assumed, LostRows.alike(question, choice));
+            counts.add(preview.count());
+            List<List<String>> rows = preview.first().stream()
                     .limit(ROWS)
                     .map(row -> shown.stream().map(row::get).toList())
                     .toList();
@@ -81,23 +88,25 @@ final class Previews {
                                             .toList(),
                                     rows));
         }
-        return question.withChoices(choices);
+        return LostRows.weighed(question.withChoices(choices), counts);
     }
 
-    private static List<List<String>> rows(DatasetContract contract, Original original, Map<String, String> answers)
+    private static Preview preview(
+            DatasetContract contract, Original original, Map<String, String> answers, Decisions.Asker further)
             throws IOException {
         SampleRows sample = new SampleRows(contract);
         try {
-            LandedFile file = anonymous(
-                    original,
-                    new InspectContent(contract, Long.MAX_VALUE, answers).inspect(original, Decisions.Asker.ASSUME));
+            Inspection found = new InspectContent(contract, Long.MAX_VALUE, answers).inspect(original, further);
+            LandedFile file = anonymous(original, found);
             LocalRows.readWhile(file, ofContentAlone(contract), original, new BatchPool(), batch -> {
                 sample.add(new Validation().validate(batch));
                 return false;
             });
-            return sample.result().rows();
+            return new Preview(
+                    sample.result().rows(),
+                    found.ranges().stream().mapToLong(RecordRange::rows).sum());
         } catch (UnreadableFileException e) {
-            return List.of(); // this answer stores nothing
+            return new Preview(List.of(), 0); // this answer stores nothing
         }
     }
 

@@ -6,7 +6,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.engine.layout.decision.Decisions;
-import io.landfall.engine.layout.decision.OtherLists;
 import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.layout.header.TextHead;
 import io.landfall.format.Formats;

@@ -2,17 +2,15 @@ package io.landfall.engine.inspection;
 
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.bank.BankStatement;
 import io.landfall.format.container.Container;
 import io.landfall.format.lvm.LvmFormat;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -58,16 +56,7 @@ final class StatedFacts {
         } else if (sum.get().compareTo(turnover.stated()) == 0) {
             decisions.note(Message.of("sections.agrees").with("label", label).with("stated", stated));
         } else {
-            decisions.decide(new Question(
-                    Question.Kind.TOTAL,
-                    String.valueOf(turnover.line()),
-                    Decisions.scope(List.of(label, stated)),
-                    Message.of("sections.disagrees")
-                            .with("line", turnover.line())
-                            .with("label", label)
-                            .with("stated", stated)
-                            .with("sum", sum.get().toPlainString()),
-                    List.of(new Choice("as-is", Message.of("sections.store")), Decisions.refusal())));
+            decisions.decide(LineQuestions.turnover(turnover.line(), label, stated, sum.get()));
         }
     }
 }

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
@@ -18,6 +19,7 @@ import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.layout.secondlook.ShownCurrencies;
 import io.landfall.engine.layout.secondlook.TitleUnit;
+import io.landfall.engine.question.TableQuestions;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.sheet.Sheet;
@@ -69,17 +71,14 @@ public final class BookFinder {
         }
         for (Map.Entry<Sheet, Sheet> selection : repeated.selections().entrySet()) {
             Sheet sheet = selection.getKey();
-            Message doubt = Message.of("look.selection")
-                    .with("sheet", Decisions.shown(sheet.name()))
-                    .with("other", Decisions.shown(selection.getValue().name()));
-            if (decisions.confirms(SheetChoice.question(sheet, "selection", doubt))) {
+            if (decisions.confirms(
+                    TableQuestions.selection(sheet.name(), selection.getValue().name()))) {
                 tables.remove(sheet);
                 repeated.remove(sheet);
             }
         }
         for (Sheet sheet : repeated.find()) {
-            if (!SheetChoice.isWanted(
-                    sheet, Message.of("sheet.repeats").with("sheet", Decisions.shown(sheet.name())), decisions)) {
+            if (!SheetChoice.isWanted(TableQuestions.repeats(sheet.name()), decisions)) {
                 tables.remove(sheet);
             }
         }
@@ -107,12 +106,11 @@ public final class BookFinder {
                 .or(() -> units.values().stream().findFirst());
         List<Sheet> kept = new ArrayList<>(sheets);
         for (Map.Entry<Sheet, TitleUnit> each : units.entrySet()) {
-            Message doubt = Message.of("look.sheet-unit")
-                    .with("sheet", Decisions.shown(each.getKey().name()))
-                    .with("found", Decisions.shown(each.getValue().text()))
-                    .with("unit", Decisions.shown(usual.orElseThrow().text()));
-            if (each.getValue().differsFrom(usual.orElseThrow())
-                    && decisions.confirms(SheetChoice.question(each.getKey(), "unit", doubt))) {
+            Question doubt = TableQuestions.otherUnit(
+                    each.getKey().name(),
+                    each.getValue().text(),
+                    usual.orElseThrow().text());
+            if (each.getValue().differsFrom(usual.orElseThrow()) && decisions.confirms(doubt)) {
                 kept.remove(each.getKey());
             }
         }

@@ -10,7 +10,6 @@ import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.reading.Total;
@@ -19,6 +18,7 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.ColumnSum;
 import io.landfall.engine.layout.row.TotalCheck;
 import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.HashMap;
 import java.util.List;
@@ -46,8 +46,6 @@ public record Findings(
         Optional<UnstoredRows> unstored) {
     /** Nothing. */
     public static final Findings NONE = new Findings(Map.of(), Optional.empty());
-
-    private static final String WHOLE = "whole";
 
     /** A line that may be no row, or is written in another way. */
     public record Doubt(long line, String text) {}
@@ -80,7 +78,8 @@ public record Findings(
 
     /** Whether answers call for a look at every row of a large file. */
     public static boolean needsWholeFile(Map<String, String> answers) {
-        return WHOLE.equals(answers.get(question(new Doubt(0, "")).id()))
+        return LineQuestions.WHOLE.equals(
+                        answers.get(LineQuestions.unseen(0, "").id()))
                 || answers.keySet().stream().anyMatch(id -> id.startsWith(Question.Kind.TOTAL.topic("") + ":"));
     }
 
@@ -143,7 +142,8 @@ public record Findings(
         Decisions decisions = new Decisions(layout.answers(), Decisions.Asker.WAIT).under(contract);
         decisions.readAsDeclared();
         if (doubt.isPresent()) {
-            decisions.decide(question(doubt.get()), "as-is");
+            decisions.decide(
+                    LineQuestions.unseen(doubt.get().line(), doubt.get().text()), LineQuestions.AS_IS);
         }
         if (table.total().isPresent()) {
             Total total = table.total().get();
@@ -166,17 +166,6 @@ public record Findings(
         }
         decisions.notes().forEach(notes);
         return layout.withTables(List.of(table));
-    }
-
-    private static Question question(Doubt doubt) {
-        return new Question(
-                Question.Kind.UNSEEN_ROWS,
-                "",
-                "large",
-                Message.of("question.unseen").with("line", doubt.line()).with("text", Decisions.shown(doubt.text())),
-                List.of(
-                        new Choice(WHOLE, Message.of("question.unseen.whole")),
-                        new Choice("as-is", Message.of("question.unseen.as-is"))));
     }
 
     static Message inWords(Total total) {

@@ -5,10 +5,9 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.sheet.Sheet;
@@ -89,17 +88,6 @@ final class MergedAmounts {
             return false;
         }
         return terms.decisions()
-                .confirms(new Question(
-                        Question.Kind.SECOND_TABLE,
-                        "merged-" + column.name(),
-                        head.frame().scope(),
-                        Message.of("look.merged")
-                                .with("column", title)
-                                .with("first", merge.top())
-                                .with("last", merge.bottom()),
-                        List.of(
-                                new Choice("once", Message.of("look.merged-once")),
-                                new Choice(Decisions.KEEP, Message.of("look.merged-each")),
-                                Decisions.refusal())));
+                .confirms(ValueQuestions.merged(head.frame().scope(), column, title, merge.top(), merge.bottom()));
     }
 }

@@ -6,7 +6,6 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.template.TemplateLayout;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.ColumnNames;
@@ -16,7 +15,7 @@ import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
-import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.TableQuestions;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
@@ -153,24 +152,12 @@ final class SheetChoice {
             boolean isSure = match.equals(best) || (isNear(match, best) && isPossible);
             if (isSure || (isPossible && 2 * match.count() > best.count())) {
                 others.remove(match.sheet());
-                if (isSure
-                        || isWanted(
-                                match.sheet(),
-                                Message.of("sheet.some-columns")
-                                        .with(
-                                                "sheet",
-                                                Decisions.shown(match.sheet().name()))
-                                        .with("names", Decisions.listed(match.header())),
-                                decisions)) {
+                if (isSure || isWanted(TableQuestions.someColumns(match.sheet().name(), match.header()), decisions)) {
                     chosen.add(match.sheet());
                 }
             } else if (match.count() == 0 && best.count() > 0 && continues(match.sheet())) {
                 others.remove(match.sheet());
-                if (isWanted(
-                        match.sheet(),
-                        Message.of("sheet.continues")
-                                .with("sheet", Decisions.shown(match.sheet().name())),
-                        decisions)) {
+                if (isWanted(TableQuestions.continues(match.sheet().name()), decisions)) {
                     chosen.add(match.sheet());
                     headless.add(match.sheet());
                 }
@@ -223,20 +210,8 @@ final class SheetChoice {
     }
 
     /** Asks whether a doubtful sheet is to be read. */
-    static boolean isWanted(Sheet sheet, Message doubt, Decisions decisions) throws UnreadableFileException {
-        return decisions.decide(question(sheet, "", doubt)).equals(Totals.KEEP);
-    }
-
-    static Question question(Sheet sheet, String subject, Message doubt) {
-        return new Question(
-                Question.Kind.SHEET,
-                subject,
-                Decisions.scope(List.of(sheet.name())),
-                doubt,
-                List.of(
-                        new Choice(Totals.LEAVE_OUT, Message.of("sheet.leave-out")),
-                        new Choice(Totals.KEEP, Message.of("sheet.keep")),
-                        Decisions.refusal()));
+    static boolean isWanted(Question question, Decisions decisions) throws UnreadableFileException {
+        return decisions.decide(question).equals(Decisions.KEEP);
     }
 
     /** Without a header, a sheet matches by the kinds of its values. */

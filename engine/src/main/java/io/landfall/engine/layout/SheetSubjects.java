@@ -1,17 +1,16 @@
 package io.landfall.engine.layout;
 
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.CrossTable;
 import io.landfall.engine.layout.mark.Wording;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.question.Advice;
+import io.landfall.engine.question.TableQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,9 +44,12 @@ final class SheetSubjects {
                     .filter(title -> !keepsSubject(title, tables.get(0).getValue()))
                     .findFirst();
             Optional<String> other = subject.or(() -> others.stream().findFirst());
+            // Branches add up, and different indicators don't.
+            Advice advice = subject.isEmpty() ? Advice.KEEP : Advice.LEAVE_OUT;
             if (other.isPresent()
                     && letters(table.getKey().name()).equals(letters(first.name()))
-                    && decisions.confirms(question(table.getKey(), other.get(), first, subject.isEmpty()))) {
+                    && decisions.confirms(
+                            TableQuestions.otherTitle(table.getKey().name(), other.get(), first.name(), advice))) {
                 unwanted.add(table.getKey());
             }
         }
@@ -85,23 +87,6 @@ final class SheetSubjects {
                 || Vocabulary.occursIn(Meaning.COMPANY, before + " " + after)
                 || Vocabulary.is(Meaning.IN, before)
                 || (front.matches(".*\\p{L} ?[,–—-] ") && !Vocabulary.occursIn(Meaning.INDICATOR, before));
-    }
-
-    /** Branches add up, and different indicators don't. */
-    private static Question question(Sheet sheet, String title, Sheet first, boolean recommendsKeeping) {
-        Question asked = SheetChoice.question(
-                sheet,
-                "title",
-                Message.of("look.sheet-title")
-                        .with("sheet", Decisions.shown(sheet.name()))
-                        .with("title", Decisions.shown(title))
-                        .with("other", Decisions.shown(first.name())));
-        if (!recommendsKeeping) {
-            return asked;
-        }
-        List<Question.Choice> choices = new ArrayList<>(asked.choices());
-        Collections.swap(choices, 0, 1);
-        return new Question(asked.kind(), asked.subject(), asked.scope(), asked.text(), choices);
     }
 
     private static Stream<String> titles(Frame frame) {

@@ -1,16 +1,16 @@
 package io.landfall.engine.layout;
 
-import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.TableQuestions;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -79,25 +79,13 @@ final class SideTables {
 
     private static boolean isOtherTable(SheetHead head, List<Integer> fields, Decisions decisions)
             throws UnreadableFileException {
-        Question question = new Question(
-                Question.Kind.SECOND_TABLE,
-                "beside",
-                head.frame().scope(),
-                Message.of("sheet.beside")
-                        .with("column", Sheet.letters(head.columns().get(fields.get(0))))
-                        .with(
-                                "names",
-                                Decisions.listed(fields.stream()
-                                        .map(field ->
-                                                head.frame().names().get(field).isEmpty()
-                                                        ? Sheet.letters(
-                                                                head.columns().get(field))
-                                                        : head.frame().names().get(field))
-                                        .toList())),
-                List.of(
-                        new Choice(Totals.LEAVE_OUT, Message.of("sheet.beside.leave-out")),
-                        new Choice(Totals.KEEP, Message.of("sheet.beside.keep")),
-                        Decisions.refusal()));
-        return decisions.decide(question, Totals.KEEP).equals(Totals.LEAVE_OUT);
+        IntFunction<String> letters = field -> Sheet.letters(head.columns().get(field));
+        List<String> names = fields.stream()
+                .map(field -> head.frame().names().get(field).isEmpty()
+                        ? letters.apply(field)
+                        : head.frame().names().get(field))
+                .toList();
+        Question question = TableQuestions.beside(head.frame().scope(), letters.apply(fields.get(0)), names);
+        return decisions.decide(question, Decisions.KEEP).equals(Decisions.LEAVE_OUT);
     }
 }

@@ -2,14 +2,21 @@ package io.landfall.engine.question;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Question.Kind;
 import io.landfall.engine.layout.decision.Decisions;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 
 /** Questions about which lines of a table are rows. A {@code scope} is that of the table's header. */
 public final class LineQuestions {
+
+    /** The answer that each row of a large file is examined. */
+    public static final String WHOLE = "whole";
+
+    /** The answer that a file is stored as it was read. */
+    public static final String AS_IS = "as-is";
+
     private LineQuestions() {}
 
     /** Why some lines may be no rows. */
@@ -42,34 +49,129 @@ public final class LineQuestions {
 
     /** Whether to leave lines out. The id has neither lines nor values, so that the answer can hold for later files. */
     public static Question leaveOut(Lines why, String scope, Message lines, Advice advice) {
-        return leaveOut(Kind.SECOND_TABLE, why.name().toLowerCase(Locale.ROOT), scope, why.text(lines), advice);
+        return Entry.of(Kind.SECOND_TABLE, why.name().toLowerCase(Locale.ROOT), scope, why.text(lines))
+                .leaveOutOrKeep(Message.of("look.leave-out"), Message.of("look.keep"), advice);
+    }
+
+    /** About names below the rows. The {@code keys} are their normalised forms. */
+    public static Question secondTable(long line, List<String> names, List<String> keys, Advice advice) {
+        Message text = Message.of("question.second-table").with("line", line).with("names", Decisions.listed(names));
+        return Entry.of(Kind.SECOND_TABLE, "", Decisions.scope(keys), text)
+                .leaveOutOrKeep(
+                        Message.of("question.second-table.leave-out"),
+                        Message.of("question.second-table.keep"),
+                        advice);
+    }
+
+    /** About a total that disagrees with the sum of its rows. Both are spelled as in the file. */
+    public static Question total(long line, String label, String column, String written, String sum, Advice advice) {
+        Message text = Message.of("question.total")
+                .with("line", line)
+                .with("label", label)
+                .with("column", Decisions.shown(column))
+                .with("total", written)
+                .with("sum", Decisions.shown(sum));
+        return Entry.of(Kind.TOTAL, String.valueOf(line), Decisions.scope(List.of(label, written)), text)
+                .leaveOutOrKeep(Message.of("question.total.leave-out"), Message.of("question.total.keep"), advice);
+    }
+
+    /** The same question about a line that a mark calls a sum, which can't be a row. */
+    public static Question ofMarkedSum(Question total) {
+        return total.withChoices(List.of(total.choices().get(0), Decisions.refusal()));
+    }
+
+    /** About groups that disagree with their rows. Each of the {@code heads} is a label, followed by its figures. */
+    public static Question wrongSums(long firstLine, List<String> heads, Message lines, Advice advice) {
+        Message text = Message.of("look.wrong-sums").with("lines", lines);
+        return Entry.of(Kind.TOTAL, String.valueOf(firstLine), Decisions.scope(heads), text)
+                .leaveOutOrKeep(Message.of("look.leave-out"), Message.of("look.keep"), advice);
+    }
+
+    /** About a bank statement whose turnover is not the sum of its documents. */
+    public static Question turnover(long line, String label, String stated, BigDecimal sum) {
+        Message text = Message.of("sections.disagrees")
+                .with("line", line)
+                .with("label", label)
+                .with("stated", stated)
+                .with("sum", sum.toPlainString());
+        return Entry.of(Kind.TOTAL, String.valueOf(line), Decisions.scope(List.of(label, stated)), text)
+                .choice(AS_IS, Message.of("sections.store"))
+                .orRefuse();
+    }
+
+    /** About a text that goes on in further lines. */
+    public static Question continued(String scope, String example, Message lines) {
+        Message text = Message.of("printed.continued")
+                .with("text", Decisions.shown(example))
+                .with("lines", lines);
+        return Entry.of(Kind.SECOND_TABLE, "continued", scope, text)
+                .choice("join", Message.of("printed.continued.join"))
+                .choice(Decisions.KEEP, Message.of("look.keep"))
+                .orRefuse();
+    }
+
+    /** About lines whose fields no delimiter has split. */
+    public static Question unsplit(String scope, String example) {
+        return Entry.of(
+                        Kind.SECOND_TABLE,
+                        "unsplit",
+                        scope,
+                        Message.of("look.unsplit").with("text", Decisions.shown(example)))
+                .asItIs(false);
+    }
+
+    /** About a table that may have sums, and is too long to find them. */
+    public static Question tooLong(String scope, int maxRows) {
+        return Entry.of(
+                        Kind.SECOND_TABLE,
+                        "long",
+                        scope,
+                        Message.of("look.too-long").with("max", maxRows))
+                .asItIs(false);
+    }
+
+    /** About an odd line in the part of a large file that the search for its layout did not see. */
+    public static Question unseen(long line, String content) {
+        Message text = Message.of("question.unseen").with("line", line).with("text", Decisions.shown(content));
+        return Entry.of(Kind.UNSEEN_ROWS, "", "large", text)
+                .choice(WHOLE, Message.of("question.unseen.whole"))
+                .choice(AS_IS, Message.of("question.unseen.as-is"))
+                .question();
+    }
+
+    /** About a fixed form with other lines than its contract. The {@code keys} identify the differences. */
+    public static Question formLines(List<String> keys, List<Message> differences, boolean isOtherForm) {
+        Message text = Message.of("lines.differ").with("differences", Message.all(differences));
+        return Entry.of(Kind.SECOND_TABLE, "lines", Decisions.scope(keys), text).asItIs(!isOtherForm);
     }
 
     /**
-     * About heads of groups that disagree with their rows. As with any total, the answer holds only for this file.
+     * About a line that may be the marked first row.
      *
-     * @param heads the label of each head, followed by its figures
+     * @param labels the first cells of that line and of the other one
+     * @param mayKeep whether the line is below the header
      */
-    public static Question wrongSums(long firstLine, List<String> heads, Message lines, Advice advice) {
-        return leaveOut(
-                Kind.TOTAL,
-                String.valueOf(firstLine),
-                Decisions.scope(heads),
-                Message.of("look.wrong-sums").with("lines", lines),
-                advice);
+    public static Question markedStart(
+            long line, String content, String other, List<String> labels, boolean closes, boolean mayKeep) {
+        Message text = Message.of("mark.doubtful-start")
+                .with("line", line)
+                .with("text", content)
+                .with("other", other);
+        String scope = Decisions.scope(List.of(labels.get(0), labels.get(1), String.valueOf(closes)));
+        Entry entry = Entry.of(Kind.SECOND_TABLE, "start", scope, text)
+                .refusal(true)
+                .choice(Decisions.LEAVE_OUT, Message.of("mark.doubtful-start.below"));
+        return (mayKeep ? entry.choice(Decisions.KEEP, Message.of("mark.doubtful-start.top"), closes) : entry)
+                .question();
     }
 
-    private static Question leaveOut(Kind kind, String subject, String scope, Message text, Advice advice) {
-        return advice.ask(kind, subject, scope, text, Message.of("look.leave-out"), Message.of("look.keep"));
-    }
-
-    /** About a file of which no reading is known to be right. */
-    public static Question unreadable(Kind kind, String subject, String scope, Message text) {
-        return new Question(
-                kind,
-                subject,
-                scope,
-                text,
-                List.of(Decisions.refusal(), new Choice(Decisions.KEEP, Message.of("look.as-it-is"))));
+    /** About a line that may end a marked table. An answer holds for lines with the same first cell. */
+    public static Question markedEnd(long line, String firstCell, String content) {
+        Message text = Message.of("mark.doubtful-end").with("line", line).with("text", content);
+        return Entry.of(Kind.SECOND_TABLE, "end", Decisions.scope(List.of(firstCell)), text)
+                .refusal(true)
+                .choice(Decisions.LEAVE_OUT, Message.of("question.second-table.leave-out"))
+                .choice(Decisions.KEEP, Message.of("question.second-table.keep"))
+                .question();
     }
 }

@@ -47,9 +47,11 @@ class ContractDraftTest {
 
     private ContractDraft draft(String name, byte[] content, int answer) throws IOException {
         SourceFile file = new SourceFile(name, new BytesOriginal(content), ARRIVAL, Map.of(), "");
-        return ContractDraft.of(List.of(file), "", CsvDialect.FIND_CHARSET, (question, answers, preselected) -> {
-            asked.add(question.english());
-            return answer < 0 ? preselected : answer;
+        return ContractDraft.of(List.of(file), "", CsvDialect.FIND_CHARSET, question -> {
+            asked.add(question.text().english());
+            return answer < 0
+                    ? question.recommended()
+                    : Optional.of(question.choices().get(answer));
         });
     }
 

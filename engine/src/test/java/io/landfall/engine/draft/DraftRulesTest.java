@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
+import io.landfall.contract.reading.Question;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ class DraftRulesTest {
                 List.of(DraftRecordingTest.file("sales.csv", text.getBytes(StandardCharsets.UTF_8))),
                 "",
                 CsvDialect.FIND_CHARSET,
-                (question, answers, preselected) -> preselected);
+                Question::recommended);
     }
 
     @Test

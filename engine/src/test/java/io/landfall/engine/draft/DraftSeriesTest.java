@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.Reading;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
@@ -117,8 +118,7 @@ class DraftSeriesTest {
                 .forEach(day -> files.add(items("stock 2025-07-" + day + ".csv", "Item,Quantity", "", day)));
 
         FolderTables.Kind kind = FolderTables.read(files).kinds().get(0);
-        String yaml = kind.draft("goods", "", (question, answers, preselected) -> preselected)
-                .yaml();
+        String yaml = kind.draft("goods", "", Question::recommended).yaml();
         assertThat(ContractDraft.tried(yaml, List.of(kind.lead(), kind.smallest()))
                         .contract()
                         .series()

@@ -12,6 +12,7 @@ import io.landfall.contract.internal.columns.HeaderTimeline.Spelling;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract.Question;
 import io.landfall.engine.layout.Reading;
+import io.landfall.engine.question.DraftQuestions;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -134,10 +135,11 @@ class ProposedHeadersTest {
                 Map.of(),
                 List.of(
                         new Question(Message.text("Renamed?"), answers, 0),
-                        new Question(Message.text("Levels?"), answers, 1)));
+                        new Question(DraftQuestions.levels().text(), answers, 1)));
 
-        assertThat(again.choose(Message.text("Levels?"), answers, 0)).isEqualTo(1);
-        assertThat(again.choose(Message.text("New?"), answers, 0)).isZero();
+        assertThat(again.settle(DraftQuestions.levels())).isEqualTo("no");
+        assertThat(again.choose(DraftQuestions.missingWord("Load", "none"))).isEmpty();
+        assertThat(again.asked().get(1).chosen()).isZero();
         assertThat(again.answered()).isEqualTo(1);
     }
 }

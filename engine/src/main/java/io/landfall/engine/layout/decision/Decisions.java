@@ -63,8 +63,8 @@ public final class Decisions {
             throw new UnreadableFileException(question);
         };
 
-        /** Takes the first answer, also if it is not recommended. For previews and trials, never for rows that count. */
-        Asker ASSUME = question -> question.choices().get(0).value();
+        /** Takes the likeliest answer, also if it is not recommended. For previews and trials, never for rows that count. */
+        Asker ASSUME = question -> question.likeliest().value();
 
         /** Returns the value of a choice. */
         String ask(Question question) throws UnreadableFileException;
@@ -152,7 +152,7 @@ public final class Decisions {
 
     /** Like {@link #decide(Question, String)}, with the first choice for a file that never waits. */
     public String decide(Question question) throws UnreadableFileException {
-        return decide(question, question.choices().get(0).value());
+        return decide(question, question.likeliest().value());
     }
 
     /**
@@ -234,8 +234,8 @@ public final class Decisions {
     }
 
     /** Whether someone has answered a question. */
-    public boolean isAnswered(Question question) {
-        return answers.containsKey(question.id());
+    public boolean isAnswered(String id) {
+        return answers.containsKey(id);
     }
 
     /** Adds a note, unless it is there. */

@@ -9,16 +9,14 @@ import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
-import io.landfall.engine.layout.row.Totals;
 import io.landfall.engine.layout.row.UnitRows;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Grid;
@@ -171,17 +169,12 @@ public final class FormLines {
         if (differences.isEmpty()) {
             return;
         }
-        Choice store = new Choice(Totals.KEEP, Message.of("look.as-it-is"));
+
         boolean isOtherForm = 2 * added.size() > filled.size() && 2 * missing.size() > declared.size();
-        terms.decisions()
-                .confirms(new Question(
-                        Question.Kind.SECOND_TABLE,
-                        "lines",
-                        Decisions.scope(Stream.of(added, missing, twice)
-                                .map(lines -> FixedForm.key(lines.toString()))
-                                .toList()),
-                        Message.of("lines.differ").with("differences", Message.all(differences)),
-                        isOtherForm ? List.of(Decisions.refusal(), store) : List.of(store, Decisions.refusal())));
+        List<String> differing = Stream.of(added, missing, twice)
+                .map(lines -> FixedForm.key(lines.toString()))
+                .toList();
+        terms.decisions().confirms(LineQuestions.formLines(differing, differences, isOtherForm));
     }
 
     private static List<String> without(List<String> lines, List<String> others) {

@@ -13,6 +13,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.HeaderHistory.Field;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.question.HeaderQuestions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -151,23 +152,12 @@ final class ChangedColumns {
         if (!likely.isEmpty() && missing.stream().noneMatch(this::isMandatory)) {
             choices.add(choice("apart", Map.of()));
         }
-        choices.add(Decisions.refusal());
-        return new Question(
-                Question.Kind.COLUMN,
-                "",
-                scope,
-                Message.of("question.columns")
-                        .with(
-                                "columns",
-                                quoted(missing.stream()
-                                        .filter(column -> !isGone(column) || likely.containsKey(column))
-                                        .map(column ->
-                                                contract.columns().get(column).source())
-                                        .toList()))
-                        .with(
-                                "fields",
-                                quoted(unknown.stream().map(this::header).toList())),
-                choices);
+        List<String> absent = missing.stream()
+                .filter(column -> !isGone(column) || likely.containsKey(column))
+                .map(column -> contract.columns().get(column).source())
+                .toList();
+        return HeaderQuestions.columns(
+                scope, quoted(absent), quoted(unknown.stream().map(this::header).toList()), choices);
     }
 
     /**

@@ -8,7 +8,6 @@ import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
@@ -16,11 +15,14 @@ import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.HeaderQuestions;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +33,6 @@ import java.util.stream.IntStream;
 
 /** Settles what is left after the names are matched: renamed, added and missing columns. */
 public final class ColumnMatch {
-    private static final String ABSENT = "absent";
 
     /** More renamed columns than this are another table, whatever its width, if each is a question of its own. */
     private static final int MAX_QUESTIONS = 20;
@@ -165,12 +166,8 @@ public final class ColumnMatch {
     /** Whether someone answered for single columns of this header, before the contract had a series. */
     private boolean hasSingleAnswers() {
         return missing().stream()
-                .map(column -> new Question(
-                        Question.Kind.COLUMN,
-                        contract.columns().get(column).name(),
-                        frame.scope(),
-                        Message.NONE,
-                        List.of()))
+                .map(column -> Question.Kind.COLUMN.topic(
+                                contract.columns().get(column).name()) + "@" + frame.scope())
                 .anyMatch(decisions::isAnswered);
     }
 
@@ -289,29 +286,17 @@ public final class ColumnMatch {
         if (fields.isEmpty()) {
             return;
         }
-        List<Choice> choices = new ArrayList<>();
+        Map<String, Message> candidates = new LinkedHashMap<>();
         for (int field : fields) {
-            String name = frame.names().get(field);
-            choices.add(new Choice(
-                    hasOwnName(field) ? Question.HEADER_PREFIX + name : "field:" + (field + 1),
-                    Message.of("question.column.same")
-                            .with("field", called(field))
-                            .with("column", Decisions.shown(column.source()))));
+            String value =
+                    hasOwnName(field) ? Question.HEADER_PREFIX + frame.names().get(field) : "field:" + (field + 1);
+            candidates.put(value, called(field));
         }
-        choices.add(
-                column.presence() == Column.Presence.MANDATORY
-                                && !decisions.policy().neverWaits()
-                        ? Decisions.refusal()
-                        : new Choice(ABSENT, Message.of("question.column.absent")));
-        Message text = Message.of("question.column")
-                .with("column", Decisions.shown(column.source()))
-                .with("fields", fields.stream().map(field -> called(field)).toList());
-        int chosen = choices.stream()
-                .map(Choice::value)
-                .toList()
-                .indexOf(decisions.decide(
-                        new Question(Question.Kind.COLUMN, column.name(), frame.scope(), text, choices), ABSENT));
-        if (chosen < fields.size()) {
+        boolean mayBeAbsent = column.presence() != Column.Presence.MANDATORY
+                || decisions.policy().neverWaits();
+        Question question = HeaderQuestions.column(frame.scope(), column, candidates, mayBeAbsent);
+        int chosen = List.copyOf(candidates.keySet()).indexOf(decisions.decide(question, HeaderQuestions.ABSENT));
+        if (chosen >= 0) {
             columnOfField[fields.get(chosen)] = index;
         }
     }
@@ -324,15 +309,7 @@ public final class ColumnMatch {
             }
             Column column = contract.columns().get(columnOfField[field]);
             if (!isSameUnit(column.unit().orElse(unit), unit)) {
-                decisions.decide(new Question(
-                        Question.Kind.UNIT,
-                        column.name(),
-                        Decisions.scope(List.of(unit)),
-                        Message.of("question.unit")
-                                .with("column", Decisions.shown(column.source()))
-                                .with("found", unit)
-                                .with("unit", column.unit().orElse("")),
-                        List.of(new Choice("same", Message.of("question.unit.same")), Decisions.refusal())));
+                decisions.decide(ValueQuestions.unit(column, unit));
             }
         }
     }

@@ -8,12 +8,12 @@ import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -213,13 +213,7 @@ public final class DeclaredHead {
                             .get(0)
                             .texts());
         }
-        decisions.decide(new Question(
-                Question.Kind.HEADER,
-                "absent",
-                frame.scope(),
-                Message.of("question.no-header")
-                        .with("columns", Decisions.listed(inOrder(frame).names())),
-                List.of(new Choice("in-order", Message.of("question.no-header.in-order")), Decisions.refusal())));
+        decisions.decide(HeaderQuestions.noHeader(frame.scope(), inOrder(frame).names()));
         return inOrder(frame);
     }
 

@@ -1,8 +1,6 @@
 package io.landfall.engine.layout.header;
 
-import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
@@ -10,6 +8,8 @@ import io.landfall.engine.layout.row.LineAbove;
 import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.UnitRows;
+import io.landfall.engine.question.Advice;
+import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -311,19 +311,8 @@ public final class GuessedHeader {
     }
 
     private boolean asks(int at, boolean isLikely) throws UnreadableFileException {
-        Choice yes = new Choice("names", Message.of("draft.header.yes"));
-        Choice no = new Choice("row", Message.of("draft.header.no"));
-        return decisions
-                .decide(new Question(
-                        Question.Kind.HEADER,
-                        "",
-                        String.valueOf(shape.width()),
-                        Message.of("draft.header")
-                                .with(
-                                        "line",
-                                        Decisions.shown(
-                                                String.join(", ", rows.get(at).texts()))),
-                        isLikely ? List.of(yes, no) : List.of(no, yes)))
-                .equals(yes.value());
+        Question question =
+                HeaderQuestions.header(shape.width(), rows.get(at).texts(), isLikely ? Advice.LEAVE_OUT : Advice.KEEP);
+        return decisions.decide(question).equals(HeaderQuestions.NAMES);
     }
 }

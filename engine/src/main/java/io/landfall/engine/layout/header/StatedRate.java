@@ -3,10 +3,8 @@ package io.landfall.engine.layout.header;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.TitleQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
@@ -80,14 +78,8 @@ public final class StatedRate {
         if (other.isPresent()) {
             String found = other.get().toPlainString();
             String rate = declared.orElseThrow().toPlainString();
-            decisions.decide(new Question(
-                    Question.Kind.UNIT,
-                    Recording.timeOf(contract).orElseThrow().column(),
-                    Decisions.scope(List.of(found)),
-                    Message.of("run.other-rate").with("found", found).with("rate", rate),
-                    List.of(
-                            Decisions.refusal(),
-                            new Choice("same", Message.of("run.other-rate.same").with("rate", rate)))));
+            decisions.decide(
+                    TitleQuestions.rate(Recording.timeOf(contract).orElseThrow().column(), found, rate));
         }
     }
 }

@@ -2,14 +2,13 @@ package io.landfall.engine.layout.header;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.mark.FieldNames;
 import io.landfall.engine.layout.mark.MarkedColumns;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.format.csv.TextGrid;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Grid;
@@ -22,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,18 +116,9 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
             return marked(bytes, declared); // rows with invalid bytes are rejected
         }
         byte[] example = example(bytes, candidates);
-        return decisions.decide(new Question(
-                Question.Kind.CHARSET,
-                "",
-                "text",
-                Message.of("question.charset"),
-                candidates.stream()
-                        .map(name -> new Choice(
-                                name,
-                                Message.of("question.charset.choice")
-                                        .with("charset", name)
-                                        .with("example", Decisions.shown(new String(example, Charset.forName(name))))))
-                        .toList()));
+        Map<String, String> examples = new LinkedHashMap<>();
+        candidates.forEach(name -> examples.put(name, new String(example, Charset.forName(name))));
+        return decisions.decide(ValueQuestions.charset(examples));
     }
 
     /** The first word that the two likeliest charsets read differently. */

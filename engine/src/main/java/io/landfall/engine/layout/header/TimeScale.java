@@ -4,16 +4,13 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.recording.TimeBase.Unit;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.source.UnreadableFileException;
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,14 +60,8 @@ public final class TimeScale {
                         .mapToDouble(row -> times[row] - times[row - 1])
                         .allMatch(step -> time.unit().divisor() > 1 ? step < 1 : step >= LONG_STEP);
         if (isOdd) {
-            decisions.decide(new Question(
-                    Question.Kind.UNIT,
-                    time.column(),
-                    Decisions.scope(List.of(time.declaredUnit())),
-                    Message.of("run.other-scale")
-                            .with("column", Decisions.shown(frame.names().get(field)))
-                            .with("unit", time.unit().inWords()),
-                    List.of(Decisions.refusal(), new Choice("same", Message.of("question.unit.same")))));
+            decisions.decide(ValueQuestions.timeScale(
+                    time.column(), frame.names().get(field), time.declaredUnit(), time.unit()));
         }
     }
 

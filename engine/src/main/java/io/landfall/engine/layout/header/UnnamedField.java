@@ -1,11 +1,9 @@
 package io.landfall.engine.layout.header;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
@@ -42,18 +40,8 @@ final class UnnamedField {
         boolean isFirst = isDeclared
                 ? declared.get(0).position() == 1 && !declared.get(0).source().equals(names.get(0))
                 : decisions
-                        .decide(new Question(
-                                Question.Kind.UNNAMED_FIELD,
-                                "",
-                                frame.scope(),
-                                Message.of("question.unnamed")
-                                        .with("names", width)
-                                        .with("fields", width + 1),
-                                List.of(
-                                        new Choice("first", Message.of("question.unnamed.first")),
-                                        new Choice("last", Message.of("question.unnamed.last")),
-                                        Decisions.refusal())))
-                        .equals("first");
+                        .decide(HeaderQuestions.unnamedField(frame.scope(), width))
+                        .equals(HeaderQuestions.FIRST);
         names.add(isFirst ? 0 : width, "");
         return frame.withNames(names);
     }
@@ -63,12 +51,7 @@ final class UnnamedField {
             throws UnreadableFileException {
         int width = frame.names().size();
         if (declared.isEmpty()) {
-            decisions.decide(new Question(
-                    Question.Kind.UNNAMED_FIELD,
-                    "",
-                    frame.scope(),
-                    Message.of("question.unnamed.several").with("names", width).with("fields", fields),
-                    List.of(new Choice("last", Message.of("question.unnamed.several.last")), Decisions.refusal())));
+            decisions.decide(HeaderQuestions.unnamedFields(frame.scope(), width, fields));
         } else if (declared.stream().noneMatch(column -> column.position() > width)) {
             return frame;
         }

@@ -2,14 +2,13 @@ package io.landfall.engine.layout.mark;
 
 import io.landfall.contract.internal.mark.LinePattern;
 import io.landfall.contract.internal.mark.Mark;
-import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.record.Grid;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -156,20 +155,9 @@ public final class MarkedBounds {
     }
 
     private Question aboutStart(BodyLine start, BodyLine unknown, boolean closes) {
-        List<Choice> choices = new ArrayList<>(
-                List.of(Decisions.refusal(), new Choice(Totals.LEAVE_OUT, Message.of("mark.doubtful-start.below"))));
-        if (start.number() >= frame.bodyLine()) {
-            choices.add(closes ? 0 : choices.size(), new Choice(Decisions.KEEP, Message.of("mark.doubtful-start.top")));
-        }
-        return new Question(
-                Question.Kind.SECOND_TABLE,
-                "start",
-                Decisions.scope(List.of(label(start), label(unknown), String.valueOf(closes))),
-                Message.of("mark.doubtful-start")
-                        .with("line", start.number())
-                        .with("text", whole(start))
-                        .with("other", whole(unknown)),
-                choices);
+        List<String> labels = List.of(label(start), label(unknown));
+        return LineQuestions.markedStart(
+                start.number(), whole(start), whole(unknown), labels, closes, start.number() >= frame.bodyLine());
     }
 
     /** The lines below the start that fit the marked end, and are said to be none. */
@@ -192,7 +180,12 @@ public final class MarkedBounds {
             boolean isDoubtful = rows.getMax() >= end.number()
                     && (rows.getMin() >= end.number() || !(haveWords(marks) || isKnown(end, marks)));
             if (!isDoubtful
-                    || !decisions.decide(aboutEnd(end), Totals.LEAVE_OUT).equals(Decisions.KEEP)) {
+                    || !decisions
+                            .decide(
+                                    LineQuestions.markedEnd(
+                                            end.number(), end.row().text(end.first()), whole(end)),
+                                    Totals.LEAVE_OUT)
+                            .equals(Decisions.KEEP)) {
                 break;
             }
             at++;
@@ -203,18 +196,5 @@ public final class MarkedBounds {
     /** Whether the end is marked by its words, so that no line with them is a row. */
     boolean isEndLabelled() {
         return haveWords(Mark.Kind.ROWS_BEFORE.among(decisions.marks()));
-    }
-
-    /** Neither reading is known to be right. An answer holds for lines with the same first cell. */
-    private static Question aboutEnd(BodyLine line) {
-        return new Question(
-                Question.Kind.SECOND_TABLE,
-                "end",
-                Decisions.scope(List.of(line.row().text(line.first()))),
-                Message.of("mark.doubtful-end").with("line", line.number()).with("text", whole(line)),
-                List.of(
-                        Decisions.refusal(),
-                        new Choice(Totals.LEAVE_OUT, Message.of("question.second-table.leave-out")),
-                        new Choice(Decisions.KEEP, Message.of("question.second-table.keep"))));
     }
 }

@@ -10,6 +10,7 @@ import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.layout.row.TotalCheck;
 import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -143,12 +144,7 @@ public final class MarkedSums {
                             row.text(wrong),
                             likeliest.orElseThrow().apply(wrong),
                             Totals.LEAVE_OUT);
-                    decisions.decide(new Question(
-                            asked.kind(),
-                            asked.subject(),
-                            asked.scope(),
-                            asked.text(),
-                            List.of(asked.choices().get(0), Decisions.refusal())));
+                    decisions.decide(LineQuestions.ofMarkedSum(asked));
                     break;
                 }
             }

@@ -3,9 +3,10 @@ package io.landfall.engine.layout.row;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.LeftOut.Kind;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Total;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.Advice;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -274,17 +275,7 @@ public final class BodyRows {
 
     private boolean endsAt(Row names) throws UnreadableFileException {
         if (hasEnded.isEmpty() && pending.get(0).isApart()) {
-            Question question = new Question(
-                    Question.Kind.SECOND_TABLE,
-                    "",
-                    Decisions.scope(keys(names)),
-                    Message.of("question.second-table")
-                            .with("line", names.line())
-                            .with("names", Decisions.listed(names.texts())),
-                    List.of(
-                            new Choice(Totals.LEAVE_OUT, Message.of("question.second-table.leave-out")),
-                            new Choice(Totals.KEEP, Message.of("question.second-table.keep")),
-                            Decisions.refusal()));
+            Question question = LineQuestions.secondTable(names.line(), names.texts(), keys(names), Advice.LEAVE_OUT);
             hasEnded = Optional.of(decisions.decide(question, Totals.KEEP).equals(Totals.LEAVE_OUT));
         }
         return hasEnded.orElse(false);

@@ -2,10 +2,11 @@ package io.landfall.engine.layout.row;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Total;
 import io.landfall.contract.reading.Total.Verdict;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.Advice;
+import io.landfall.engine.question.LineQuestions;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
@@ -325,23 +326,12 @@ public final class Totals {
     /** Asks about a total that disagrees; {@code recommended} is {@link #LEAVE_OUT} or {@link #KEEP}. */
     public static Question question(
             long line, String label, String column, String written, ColumnSum sum, String recommended) {
-        Choice leaveOut = new Choice(LEAVE_OUT, Message.of("question.total.leave-out"));
-        Choice keep = new Choice(KEEP, Message.of("question.total.keep"));
+
         boolean hasComma = WrittenNumber.of(written).orElseThrow().withPoint().isEmpty();
         BigDecimal computed = hasComma ? sum.withComma() : sum.withPoint();
-        return new Question(
-                Question.Kind.TOTAL,
-                String.valueOf(line),
-                Decisions.scope(List.of(label, written)),
-                Message.of("question.total")
-                        .with("line", line)
-                        .with("label", label)
-                        .with("column", Decisions.shown(column))
-                        .with("total", written)
-                        .with("sum", Decisions.shown(computed.toPlainString().replace('.', hasComma ? ',' : '.'))),
-                recommended.equals(KEEP)
-                        ? List.of(keep, leaveOut, Decisions.refusal())
-                        : List.of(leaveOut, keep, Decisions.refusal()));
+        String shown = computed.toPlainString().replace('.', hasComma ? ',' : '.');
+        return LineQuestions.total(
+                line, label, column, written, shown, recommended.equals(KEEP) ? Advice.KEEP : Advice.LEAVE_OUT);
     }
 
     private boolean found(Row row, Verdict verdict) {

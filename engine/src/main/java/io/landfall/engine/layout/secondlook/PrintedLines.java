@@ -3,14 +3,11 @@ package io.landfall.engine.layout.secondlook;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.PageBreaks;
 import io.landfall.engine.layout.row.RowShape;
-import io.landfall.engine.layout.row.Totals;
 import io.landfall.engine.question.Advice;
 import io.landfall.engine.question.LineQuestions;
 import io.landfall.engine.question.LineQuestions.Lines;
@@ -42,25 +39,13 @@ final class PrintedLines {
             between.forEach(row -> printed.lines.add(row.line()));
         }
         List<Row> continued = ContinuedLines.find(printed.without(body), frame, shape, printed.lines);
-        if (!continued.isEmpty() && decisions.confirms(question(continued, frame))) {
+        if (!continued.isEmpty()
+                && decisions.confirms(LineQuestions.continued(
+                        frame.scope(), continued.get(0).texts().get(0), named(continued)))) {
             printed.continued = continued;
             continued.forEach(row -> printed.lines.add(row.line()));
         }
         return printed;
-    }
-
-    private static Question question(List<Row> continued, Frame frame) {
-        return new Question(
-                Question.Kind.SECOND_TABLE,
-                "continued",
-                frame.scope(),
-                Message.of("printed.continued")
-                        .with("text", Decisions.shown(continued.get(0).texts().get(0)))
-                        .with("lines", named(continued)),
-                List.of(
-                        new Choice("join", Message.of("printed.continued.join")),
-                        new Choice(Totals.KEEP, Message.of("look.keep")),
-                        Decisions.refusal()));
     }
 
     private static Message named(List<Row> rows) {

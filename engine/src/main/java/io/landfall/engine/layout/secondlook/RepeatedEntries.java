@@ -1,9 +1,7 @@
 package io.landfall.engine.layout.secondlook;
 
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
-import io.landfall.engine.question.LineQuestions;
+import io.landfall.engine.question.TableQuestions;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import java.io.IOException;
@@ -67,11 +65,7 @@ public final class RepeatedEntries {
 
     private void ask(String file, String other) throws IOException {
         isDecided = true;
-        decisions.confirms(LineQuestions.unreadable(
-                Question.Kind.SECOND_TABLE,
-                "zip",
-                "repeats",
-                Message.of("look.zip").with("file", Decisions.shown(file)).with("other", Decisions.shown(other))));
+        decisions.confirms(TableQuestions.zipRepeats(file, other));
     }
 
     private static long hash(Row row) {

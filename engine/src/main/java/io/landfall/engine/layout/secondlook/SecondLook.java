@@ -2,7 +2,6 @@ package io.landfall.engine.layout.secondlook;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.LeftOut;
-import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.BodyRows;
@@ -169,7 +168,7 @@ public final class SecondLook {
             Optional<String> unsplit =
                     UnsplitLines.among(lines.stream().map(Line::label).toList());
             if (unsplit.isPresent()) {
-                refuse("unsplit", Message.of("look.unsplit").with("text", Decisions.shown(unsplit.get())));
+                decisions.confirms(LineQuestions.unsplit(frame.scope(), unsplit.get()));
             }
         }
         judgeLastLines();
@@ -177,7 +176,7 @@ public final class SecondLook {
             judgeGroups();
             judgeSums();
         } else if (limit == MAX_ROWS) {
-            refuse("long", Message.of("look.too-long").with("max", MAX_ROWS));
+            decisions.confirms(LineQuestions.tooLong(frame.scope(), MAX_ROWS));
         }
         judgeSparseLines();
     }
@@ -274,10 +273,6 @@ public final class SecondLook {
                         LineQuestions.leaveOut(Lines.SUMS, frame.scope(), Figures.named(sums), Advice.LEAVE_OUT))) {
             leaveOut(sums, LeftOut.Kind.SUBTOTAL);
         }
-    }
-
-    private void refuse(String subject, Message text) throws UnreadableFileException {
-        decisions.confirms(LineQuestions.unreadable(Question.Kind.SECOND_TABLE, subject, frame.scope(), text));
     }
 
     private void leaveOut(List<Line> others, LeftOut.Kind kind) {

@@ -1,14 +1,11 @@
 package io.landfall.engine.layout.secondlook;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Table;
-import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.SkippedLines;
-import io.landfall.engine.question.LineQuestions;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
@@ -37,14 +34,7 @@ public final class ShownCurrencies {
                             .map(Vocabulary::currency)
                             .noneMatch(currencies::contains)) {
                 Column column = terms.contract().columns().get(columnOfField[field]);
-                terms.decisions()
-                        .confirms(LineQuestions.unreadable(
-                                Question.Kind.UNIT,
-                                column.name(),
-                                frame.scope(),
-                                Message.of("look.currencies")
-                                        .with("column", Decisions.shown(column.source()))
-                                        .with("currencies", currencies)));
+                terms.decisions().confirms(ValueQuestions.shownCurrencies(frame.scope(), column, currencies));
             }
         }
     }

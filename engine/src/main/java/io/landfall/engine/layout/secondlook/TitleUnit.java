@@ -2,13 +2,10 @@ package io.landfall.engine.layout.secondlook;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.header.TitleParameters;
 import io.landfall.engine.layout.row.Frame;
-import io.landfall.engine.question.LineQuestions;
+import io.landfall.engine.question.TitleQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.source.UnreadableFileException;
@@ -108,15 +105,8 @@ public record TitleUnit(String text, String scale, String measure) {
                 .orElseGet(() -> terms.decisions().policy().asksAboutContent()
                         && !unit.isScaleOf(terms.contract().columns()))) {
             terms.decisions()
-                    .confirms(LineQuestions.unreadable(
-                            Question.Kind.UNIT,
-                            "",
-                            Decisions.scope(List.of(unit.scale(), unit.measure())),
-                            declared.isPresent()
-                                    ? Message.of("look.unit")
-                                            .with("found", Decisions.shown(unit.text()))
-                                            .with("unit", declared.get().text())
-                                    : Message.of("look.scale").with("found", Decisions.shown(unit.text()))));
+                    .confirms(TitleQuestions.unit(
+                            unit.text(), unit.scale(), unit.measure(), declared.map(TitleUnit::text)));
         }
     }
 

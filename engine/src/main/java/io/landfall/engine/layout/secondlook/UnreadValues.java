@@ -2,13 +2,11 @@ package io.landfall.engine.layout.secondlook;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
-import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Grid;
@@ -72,14 +70,8 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
                 .among(rows.first(MAX_ROWS, Integer.MAX_VALUE));
         if (found.isPresent()) {
             Sign sign = found.get();
-            Choice keep = new Choice(Totals.KEEP, Message.of("look.as-it-is"));
             terms.decisions()
-                    .confirms(new Question(
-                            Question.Kind.SECOND_TABLE,
-                            sign.subject(),
-                            frame.scope(),
-                            sign.text(),
-                            sign.isUsable() ? List.of(keep, Decisions.refusal()) : List.of(Decisions.refusal(), keep)));
+                    .confirms(ValueQuestions.unread(frame.scope(), sign.subject(), sign.text(), sign.isUsable()));
         }
     }
 

@@ -3,9 +3,9 @@ package io.landfall.engine.layout.spelling;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.engine.value.WrittenDate;
 import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.source.UnreadableFileException;
@@ -85,8 +85,10 @@ public final class DayOrder {
         if (example.isEmpty()) {
             return Optional.of(orders.get(0));
         }
-        Question question = question(header, example.get(), orders);
-        if (!decisions.isAnswered(question) && orders.stream().allMatch(order -> column.misfits(order) == 0)) {
+        boolean hasDots = example.get().getKey().template().contains(".");
+        Question question =
+                ValueQuestions.dateOrder(scope, hasDots, header, example.get().getValue(), orders);
+        if (!decisions.isAnswered(question.id()) && orders.stream().allMatch(order -> column.misfits(order) == 0)) {
             Optional<DateOrder> neighbours = ofFile.stream()
                     .findFirst()
                     .filter(any -> ofFile.size() == 1
@@ -129,23 +131,13 @@ public final class DayOrder {
                 || inHeader(header).isPresent()) {
             return found;
         }
-        Question usual = question(header, example.get(), orders);
         WrittenDate date = example.get().getKey();
-        // With a scope of its own, a lasting answer holds only for files whose paths show the same.
-        return DateOrder.valueOf(decisions.decide(new Question(
-                usual.kind(),
-                "",
-                scope + "-path-" + ofPath.name().toLowerCase(Locale.ROOT),
-                Message.of("question.date-order.path")
-                        .with("column", Decisions.shown(header))
-                        .with("example", example.get().getValue())
-                        .with(
-                                "usual",
-                                date.day(found, WrittenTime.ANY_FIRST_YEAR).orElseThrow())
-                        .with(
-                                "named",
-                                date.day(ofPath, WrittenTime.ANY_FIRST_YEAR).orElseThrow()),
-                usual.choices())));
+        return DateOrder.valueOf(decisions.decide(ValueQuestions.dateOrderOfPath(
+                scope,
+                header,
+                example.get().getValue(),
+                Map.entry(ofPath, date.day(ofPath, WrittenTime.ANY_FIRST_YEAR).orElseThrow()),
+                Map.entry(found, date.day(found, WrittenTime.ANY_FIRST_YEAR).orElseThrow()))));
     }
 
     private static Optional<DateOrder> inHeader(String header) {
@@ -155,24 +147,5 @@ public final class DayOrder {
                 .findFirst()
                 .map(hint ->
                         hint.group(1) != null ? DateOrder.DMY : hint.group(2) != null ? DateOrder.MDY : DateOrder.YMD);
-    }
-
-    private Question question(String header, Map.Entry<WrittenDate, String> example, List<DateOrder> orders) {
-        return new Question(
-                Question.Kind.DATE_ORDER,
-                "",
-                scope + (example.getKey().template().contains(".") ? "-dots" : ""),
-                Message.of("question.date-order")
-                        .with("column", Decisions.shown(header))
-                        .with("example", example.getValue()),
-                orders.stream()
-                        .map(order -> new Choice(
-                                order.name(),
-                                switch (order) {
-                                    case DMY -> Message.of("draft.date-order.day");
-                                    case MDY -> Message.of("draft.date-order.month");
-                                    case YMD -> Message.of("question.date-order.year");
-                                }))
-                        .toList());
     }
 }

@@ -1,17 +1,16 @@
 package io.landfall.engine.layout.spelling;
 
-import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.source.UnreadableFileException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Decides the decimal separator of each column of one file: by its own values, an answer, the other columns, the
@@ -49,7 +48,7 @@ public final class DecimalSign {
             return column.decimal();
         }
         Question question = question(header, example);
-        if (!decisions.isAnswered(question) && !column.isMixed()) {
+        if (!decisions.isAnswered(question.id()) && !column.isMixed()) {
             if (ofFile.size() == 1) {
                 return ofFile.iterator().next();
             }
@@ -77,27 +76,12 @@ public final class DecimalSign {
 
     private Question question(String header, String example) {
         WrittenNumber number = WrittenNumber.of(example).orElseThrow();
-        List<Choice> choices = (prefersPoint
-                                || !(example.contains(",") || decisions.policy().neverWaits())
-                        ? Stream.of(".", ",")
-                        : Stream.of(",", "."))
-                .map(sign -> {
-                    BigDecimal value = number.value(sign).orElseThrow();
-                    return new Choice(
-                            sign,
-                            value.scale() > 0
-                                    ? Message.of("question.decimal.fraction")
-                                            .with("about", value.setScale(0, RoundingMode.HALF_UP))
-                                    : Message.of("question.decimal.thousands").with("value", value.toPlainString()));
-                })
-                .toList();
-        return new Question(
-                Question.Kind.DECIMAL,
-                "",
-                scope,
-                Message.of("question.decimal")
-                        .with("column", Decisions.shown(header))
-                        .with("example", example),
-                choices);
+        boolean isPointFirst =
+                prefersPoint || !(example.contains(",") || decisions.policy().neverWaits());
+        Map<String, BigDecimal> values = new LinkedHashMap<>();
+        for (String sign : isPointFirst ? List.of(".", ",") : List.of(",", ".")) {
+            values.put(sign, number.value(sign).orElseThrow());
+        }
+        return ValueQuestions.decimal(scope, header, example, values);
     }
 }

@@ -2,11 +2,10 @@ package io.landfall.engine.layout.spelling;
 
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Spelling;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.List;
 import java.util.Optional;
@@ -21,16 +20,7 @@ public final class MinutesOrHours {
     /** Asks about a column. */
     public static boolean areMinutes(String header, boolean isLikely, Decisions decisions)
             throws UnreadableFileException {
-        Choice minutes = new Choice("minutes", Message.of("recording.clock.minutes"));
-        Choice hours = new Choice("hours", Message.of("recording.clock.hours"));
-        return decisions
-                .decide(new Question(
-                        Question.Kind.UNIT,
-                        "clock",
-                        Decisions.scope(List.of(header)),
-                        Message.of("recording.clock").with("column", Decisions.shown(header)),
-                        isLikely ? List.of(minutes, hours) : List.of(hours, minutes)))
-                .equals(minutes.value());
+        return decisions.decide(ValueQuestions.clock(header, isLikely)).equals(ValueQuestions.MINUTES);
     }
 
     /** The spelling of a column that has minutes, or may have them; empty for any other. */

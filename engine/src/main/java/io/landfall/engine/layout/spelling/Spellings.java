@@ -9,13 +9,13 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Spelling;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.contract.reading.Spelling.Trait;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.question.ValueQuestions;
 import io.landfall.engine.value.NumberAffix;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TimeTypes;
@@ -199,15 +199,7 @@ public final class Spellings {
         List<String> others =
                 found.stream().filter(each -> !each.equals(currency)).toList();
         if (!others.isEmpty()) {
-            decisions.decide(new Question(
-                    Question.Kind.UNIT,
-                    column.name(),
-                    Decisions.scope(found),
-                    Message.of("question.currency")
-                            .with("column", Decisions.shown(column.source()))
-                            .with("currency", currency)
-                            .with("others", others),
-                    List.of(new Choice("reject", Message.of("question.currency.reject")), Decisions.refusal())));
+            decisions.decide(ValueQuestions.currency(column, found, currency, others));
         }
         return currency;
     }
@@ -230,16 +222,7 @@ public final class Spellings {
                         || contract.csv().numberSymbols().contains("%"))) {
             return Trait.PERCENT_POINTS;
         }
-        return Trait.valueOf(decisions.decide(new Question(
-                Question.Kind.PERCENT,
-                column.name(),
-                scope,
-                Message.of("question.percent")
-                        .with("column", Decisions.shown(column.source()))
-                        .with("example", example),
-                List.of(
-                        new Choice(Trait.PERCENT_POINTS.name(), Message.of("question.percent.points")),
-                        new Choice(Trait.PERCENT_FRACTION.name(), Message.of("question.percent.fraction"))))));
+        return Trait.valueOf(decisions.decide(ValueQuestions.percent(scope, column, example)));
     }
 
     private Optional<Spelling> ofTimes(ColumnEvidence evidence, DayOrder orders) throws UnreadableFileException {

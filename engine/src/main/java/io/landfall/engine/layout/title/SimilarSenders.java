@@ -1,13 +1,11 @@
 package io.landfall.engine.layout.title;
 
-import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.sender.Sender;
 import io.landfall.contract.text.SimilarName;
-import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.question.TitleQuestions;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +14,6 @@ import java.util.stream.Collectors;
 
 /** Asks whether a new name in a title is another spelling of a known sender, whose form would otherwise count twice. */
 public final class SimilarSenders {
-    private static final String SAME = "same";
 
     private SimilarSenders() {}
 
@@ -52,18 +49,11 @@ public final class SimilarSenders {
             return name;
         }
         String known = nearest.get();
-        Choice same = new Choice(SAME, Message.of("title.same-sender").with("known", Decisions.shown(known)));
-        Choice another = new Choice("new", Message.of("title.another-sender"));
+
         // A slip is rarely a first letter or a whole word: Omsk and Tomsk, East and North East.
         boolean isLikely = own(name, known).regionMatches(0, own(known, name), 0, 1);
-        Question question = new Question(
-                Question.Kind.SECOND_TABLE,
-                "sender",
-                Decisions.scope(List.of(HeaderKey.of(name), HeaderKey.of(known))),
-                Message.of("title.similar-sender")
-                        .with("sender", Decisions.shown(name))
-                        .with("known", Decisions.shown(known)),
-                isLikely ? List.of(same, another, Decisions.refusal()) : List.of(another, same, Decisions.refusal()));
-        return terms.decisions().decide(question).equals(SAME) ? known : name;
+        Question question =
+                TitleQuestions.similarSender(name, known, List.of(HeaderKey.of(name), HeaderKey.of(known)), isLikely);
+        return terms.decisions().decide(question).equals(TitleQuestions.SAME) ? known : name;
     }
 }

@@ -1,0 +1,99 @@
+package io.landfall.engine.question;
+
+import io.landfall.contract.internal.recording.TimeBase.Unit;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Kind;
+import io.landfall.engine.layout.decision.Decisions;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Questions that only a draft asks. Their answers become part of the contract, so no file asks them again, and no id is stored. */
+public final class DraftQuestions {
+
+    /** The answer that confirms what is asked. */
+    public static final String YES = "yes";
+
+    private static final String NO = "no";
+    private static final String SCOPE = "draft";
+
+    private DraftQuestions() {}
+
+    /** Whether no file would ask a question that a draft leaves open. */
+    public static boolean isOnlyOfDrafts(Question question) {
+        return question.scope().equals(SCOPE);
+    }
+
+    /** A question about reading as a draft asks it, which can't refuse its own files. */
+    public static Question withoutRefusal(Question question) {
+        return question.withChoices(question.choices().stream()
+                .filter(choice -> !choice.value().equals(Question.REFUSE))
+                .toList());
+    }
+
+    /** Whether headers were renamed. Proposals store answers by their places, so the order is fixed. */
+    public static Question renamed(int count, List<Message> pairs, boolean areLikelyApart) {
+        Message text = Message.of("draft.renamed").with("count", count).with("pairs", pairs);
+        return yesOrNo(Kind.COLUMN, text, Message.of("draft.renamed.yes"), Message.of("draft.renamed.no"))
+                .recommending(areLikelyApart ? 1 : 0);
+    }
+
+    /** Which of the later headers continues a column. An answer is its index, or their number for none. */
+    public static Question continued(String header, List<String> later) {
+        Stream<Message> headers = later.stream().map(name -> Message.text(Decisions.shown(name)));
+        return oneOf(
+                Kind.COLUMN,
+                Message.of("draft.continued").with("column", Decisions.shown(header)),
+                Stream.concat(headers, Stream.of(Message.of("draft.continued.none")))
+                        .toList());
+    }
+
+    /** An answer is the index of a unit. */
+    public static Question timeUnit(String header, long step, List<Unit> units) {
+        Message text =
+                Message.of("run.unit").with("column", Decisions.shown(header)).with("step", step);
+        return oneOf(Kind.UNIT, text, units.stream().map(Unit::inWords).toList());
+    }
+
+    /** Whether the files are snapshots. */
+    public static Question levels() {
+        return yesOrNo(
+                Kind.REPLACES,
+                Message.of("draft.levels"),
+                Message.of("draft.levels.yes"),
+                Message.of("draft.levels.no"));
+    }
+
+    /** Whether a cross table keeps a column for each period. */
+    public static Question crossTable(Message periods) {
+        Message text = Message.of("sheet.cross").with("names", periods);
+        return yesOrNo(Kind.HEADER, text, Message.of("sheet.cross.keep"), Message.of("sheet.cross.rows"));
+    }
+
+    /** Whether a word among numbers is a missing value. */
+    public static Question missingWord(String header, String word) {
+        Message text =
+                Message.of("look.word").with("column", Decisions.shown(header)).with("word", word);
+        return yesOrNo(Kind.COLUMN, text, Message.of("look.word.missing"), Message.of("look.word.other"));
+    }
+
+    /** Like {@link ValueQuestions#unread}, which files ask unless the answer is {@link Decisions#KEEP}. */
+    public static Question unread(String subject, Message sign, boolean isUsable) {
+        return Entry.of(Kind.SECOND_TABLE, subject, "", sign)
+                .choice("wait", Message.of("look.wait"))
+                .choice(Decisions.KEEP, Message.of("look.as-it-is"), isUsable)
+                .question();
+    }
+
+    private static Question yesOrNo(Kind kind, Message text, Message yes, Message no) {
+        return Entry.of(kind, "", SCOPE, text).choice(YES, yes).choice(NO, no).question();
+    }
+
+    private static Question oneOf(Kind kind, Message text, List<Message> labels) {
+        Entry entry = Entry.of(kind, "", SCOPE, text);
+        for (int i = 0; i < labels.size(); i++) {
+            entry.choice(String.valueOf(i), labels.get(i));
+        }
+        return entry.question();
+    }
+}

@@ -1,0 +1,94 @@
+package io.landfall.engine.question;
+
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Kind;
+import io.landfall.engine.layout.decision.Decisions;
+import java.util.List;
+
+/** Questions about which tables of a file are read: sheets, tables side by side, lists of a document, and files of a zip. */
+public final class TableQuestions {
+
+    /** The answer that the first of two lists is read. */
+    public static final String FIRST = "first";
+
+    private TableQuestions() {}
+
+    /** About a sheet that has only some of the columns. */
+    public static Question someColumns(String sheet, List<String> names) {
+        return sheet(
+                "",
+                sheet,
+                Message.of("sheet.some-columns")
+                        .with("sheet", Decisions.shown(sheet))
+                        .with("names", Decisions.listed(names)),
+                Advice.LEAVE_OUT);
+    }
+
+    /** About a sheet that may continue the table without a header. */
+    public static Question continues(String sheet) {
+        return sheet("", sheet, Message.of("sheet.continues").with("sheet", Decisions.shown(sheet)), Advice.LEAVE_OUT);
+    }
+
+    /** About a copy or a summary of other sheets. */
+    public static Question repeats(String sheet) {
+        return sheet("", sheet, Message.of("sheet.repeats").with("sheet", Decisions.shown(sheet)), Advice.LEAVE_OUT);
+    }
+
+    /** About a sheet whose rows are all on another one. */
+    public static Question selection(String sheet, String other) {
+        Message text = Message.of("look.selection")
+                .with("sheet", Decisions.shown(sheet))
+                .with("other", Decisions.shown(other));
+        return sheet("selection", sheet, text, Advice.LEAVE_OUT);
+    }
+
+    public static Question otherUnit(String sheet, String found, String usual) {
+        Message text = Message.of("look.sheet-unit")
+                .with("sheet", Decisions.shown(sheet))
+                .with("found", Decisions.shown(found))
+                .with("unit", Decisions.shown(usual));
+        return sheet("unit", sheet, text, Advice.LEAVE_OUT);
+    }
+
+    public static Question otherTitle(String sheet, String title, String firstSheet, Advice advice) {
+        Message text = Message.of("look.sheet-title")
+                .with("sheet", Decisions.shown(sheet))
+                .with("title", Decisions.shown(title))
+                .with("other", Decisions.shown(firstSheet));
+        return sheet("title", sheet, text, advice);
+    }
+
+    private static Question sheet(String subject, String sheet, Message text, Advice advice) {
+        return Entry.of(Kind.SHEET, subject, Decisions.scope(List.of(sheet)), text)
+                .leaveOutOrKeep(Message.of("sheet.leave-out"), Message.of("sheet.keep"), advice);
+    }
+
+    /** About a second table that begins in the column with these letters. */
+    public static Question beside(String scope, String letters, List<String> names) {
+        Message text = Message.of("sheet.beside").with("column", letters).with("names", Decisions.listed(names));
+        return Entry.of(Kind.SECOND_TABLE, "beside", scope, text)
+                .leaveOutOrKeep(
+                        Message.of("sheet.beside.leave-out"), Message.of("sheet.beside.keep"), Advice.LEAVE_OUT);
+    }
+
+    /** About two lists of a document that have the same names. */
+    public static Question lists(String first, String second) {
+        List<String> places = List.of(first, second);
+        return Entry.of(
+                        Kind.LIST,
+                        "",
+                        Decisions.scope(places),
+                        Message.of("question.list").with("places", Decisions.listed(places)))
+                .choice(FIRST, Message.of("question.list.only").with("place", Decisions.shown(first)))
+                .choice("second", Message.of("question.list.only").with("place", Decisions.shown(second)))
+                .orRefuse();
+    }
+
+    /** About files of a zip that share rows. */
+    public static Question zipRepeats(String file, String other) {
+        Message text =
+                Message.of("look.zip").with("file", Decisions.shown(file)).with("other", Decisions.shown(other));
+        return Entry.of(Kind.SECOND_TABLE, "zip", "repeats", text).asItIs(false);
+    }
+}

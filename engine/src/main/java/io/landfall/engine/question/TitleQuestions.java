@@ -1,0 +1,101 @@
+package io.landfall.engine.question;
+
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Kind;
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.engine.layout.decision.Decisions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Questions about what the title or the path of a file states: date, period, sender, unit and rate. */
+public final class TitleQuestions {
+
+    /** The answer that a sender is the known one. */
+    public static final String SAME = "same";
+
+    private TitleQuestions() {}
+
+    /** Whether the day of printing is the date of the file. Texts with the same {@code shape} share an answer. */
+    public static Question printedDate(DateSource source, String shape, Message date) {
+        return ofDate(source, shape, Message.of("date.printed").with("date", date))
+                .choice("printed", Message.of("date.printed-is-date"))
+                .orRefuse();
+    }
+
+    /** An answer is the name of an order in lower case. */
+    public static Question dateOrder(
+            DateSource source, String shape, String spelling, Message place, Map<DateOrder, Message> meanings) {
+        Entry entry = ofDate(
+                source, shape, Message.of("date.order").with("date", spelling).with("place", place));
+        meanings.forEach((order, day) -> entry.choice(order.name().toLowerCase(Locale.ROOT), day));
+        return entry.question();
+    }
+
+    /** An answer is a position from 1, so that it can hold for later texts of the same shape. */
+    public static Question whichDate(DateSource source, String shape, Message place, List<Message> dates) {
+        Entry entry = ofDate(source, shape, Message.of("date.which").with("place", place));
+        for (int i = 0; i < dates.size(); i++) {
+            entry.choice(String.valueOf(i + 1), dates.get(i));
+        }
+        return entry.question();
+    }
+
+    private static Entry ofDate(DateSource source, String shape, Message text) {
+        return Entry.of(Kind.DATE_ORDER, "file-date", Decisions.scope(List.of(source.name(), shape)), text);
+    }
+
+    /** About a form whose period is not a usual one. */
+    public static Question oddPeriod(String oddity, int usualMonths) {
+        return period(oddity + "/" + usualMonths, Message.of("title.other-period"));
+    }
+
+    /** About a form for another number of months; 0 is less than one. */
+    public static Question otherLength(int months, int usual) {
+        return period(
+                months + "/" + usual,
+                Message.of("title.other-length").with("months", length(months)).with("usual", length(usual)));
+    }
+
+    private static String length(int months) {
+        return months == 0 ? "<1" : String.valueOf(months);
+    }
+
+    private static Question period(String difference, Message text) {
+        return Entry.of(Kind.SECOND_TABLE, "period", Decisions.scope(List.of(difference)), text)
+                .asItIs(false);
+    }
+
+    /** Whether a name means a known sender. The {@code keys} are the normalised forms of both. */
+    public static Question similarSender(String name, String known, List<String> keys, boolean isLikely) {
+        Message text = Message.of("title.similar-sender")
+                .with("sender", Decisions.shown(name))
+                .with("known", Decisions.shown(known));
+        return Entry.of(Kind.SECOND_TABLE, "sender", Decisions.scope(keys), text)
+                .choice("new", Message.of("title.another-sender"))
+                .choice(SAME, Message.of("title.same-sender").with("known", Decisions.shown(known)), isLikely)
+                .orRefuse();
+    }
+
+    /** About another unit than the declared one, or else about a scale of which the contract knows nothing. */
+    public static Question unit(String found, String scale, String measure, Optional<String> declared) {
+        Message text = declared.map(unit -> Message.of("look.unit")
+                        .with("found", Decisions.shown(found))
+                        .with("unit", unit))
+                .orElse(Message.of("look.scale").with("found", Decisions.shown(found)));
+        return Entry.of(Kind.UNIT, "", Decisions.scope(List.of(scale, measure)), text)
+                .asItIs(false);
+    }
+
+    /** About a run that states another rate than its contract. */
+    public static Question rate(String timeColumn, String found, String declared) {
+        Message text = Message.of("run.other-rate").with("found", found).with("rate", declared);
+        return Entry.of(Kind.UNIT, timeColumn, Decisions.scope(List.of(found)), text)
+                .refusal(true)
+                .choice("same", Message.of("run.other-rate.same").with("rate", declared))
+                .question();
+    }
+}

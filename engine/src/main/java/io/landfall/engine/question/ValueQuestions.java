@@ -1,0 +1,165 @@
+package io.landfall.engine.question;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.internal.recording.TimeBase.Unit;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Kind;
+import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.contract.reading.Spelling.Trait;
+import io.landfall.engine.layout.decision.Decisions;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Questions about how values are spelled, and about their units. A {@code scope} is that of the table's header. */
+public final class ValueQuestions {
+
+    /** The answer that {@code 01:05} is 65 seconds. */
+    public static final String MINUTES = "minutes";
+
+    private ValueQuestions() {}
+
+    /** The {@code examples} are the same bytes in each charset that fits, the likeliest first. */
+    public static Question charset(Map<String, String> examples) {
+        Entry entry = Entry.of(Kind.CHARSET, "", "text", Message.of("question.charset"));
+        examples.forEach((name, example) -> entry.choice(
+                name,
+                Message.of("question.charset.choice").with("charset", name).with("example", Decisions.shown(example))));
+        return entry.question();
+    }
+
+    /** The {@code values} are those of the example with each decimal separator, the likeliest first. */
+    public static Question decimal(String scope, String header, String example, Map<String, BigDecimal> values) {
+        Message text = Message.of("question.decimal")
+                .with("column", Decisions.shown(header))
+                .with("example", example);
+        Entry entry = Entry.of(Kind.DECIMAL, "", scope, text);
+        values.forEach((sign, value) -> entry.choice(
+                sign,
+                value.scale() > 0
+                        ? Message.of("question.decimal.fraction").with("about", value.setScale(0, RoundingMode.HALF_UP))
+                        : Message.of("question.decimal.thousands").with("value", value.toPlainString())));
+        return entry.question();
+    }
+
+    /** An answer is the name of a {@link Trait}. */
+    public static Question percent(String scope, Column column, String example) {
+        Message text = Message.of("question.percent")
+                .with("column", Decisions.shown(column.source()))
+                .with("example", example);
+        return Entry.of(Kind.PERCENT, column.name(), scope, text)
+                .choice(Trait.PERCENT_POINTS.name(), Message.of("question.percent.points"))
+                .choice(Trait.PERCENT_FRACTION.name(), Message.of("question.percent.fraction"))
+                .question();
+    }
+
+    /** An answer is the name of an order. One about dates with dots does not hold for others. */
+    public static Question dateOrder(
+            String scope, boolean hasDots, String header, String example, List<DateOrder> orders) {
+        Message text = Message.of("question.date-order")
+                .with("column", Decisions.shown(header))
+                .with("example", example);
+        return orders(scope + (hasDots ? "-dots" : ""), text, orders);
+    }
+
+    /** About an order that the path contradicts. A lasting answer holds only for files whose paths show the same. */
+    public static Question dateOrderOfPath(
+            String scope,
+            String header,
+            String example,
+            Map.Entry<DateOrder, LocalDate> named,
+            Map.Entry<DateOrder, LocalDate> usual) {
+        Message text = Message.of("question.date-order.path")
+                .with("column", Decisions.shown(header))
+                .with("example", example)
+                .with("usual", usual.getValue())
+                .with("named", named.getValue());
+        String own = scope + "-path-" + named.getKey().name().toLowerCase(Locale.ROOT);
+        return orders(own, text, List.of(named.getKey(), usual.getKey()));
+    }
+
+    private static Question orders(String scope, Message text, List<DateOrder> orders) {
+        Entry entry = Entry.of(Kind.DATE_ORDER, "", scope, text);
+        for (DateOrder order : orders) {
+            Message label = switch (order) {
+                case DMY -> Message.of("draft.date-order.day");
+                case MDY -> Message.of("draft.date-order.month");
+                case YMD -> Message.of("question.date-order.year");
+            };
+            entry.choice(order.name(), label);
+        }
+        return entry.question();
+    }
+
+    /** Whether {@code 01:05} is 65 seconds or 65 minutes. */
+    public static Question clock(String header, boolean isLikelyMinutes) {
+        Message text = Message.of("recording.clock").with("column", Decisions.shown(header));
+        return Entry.of(Kind.UNIT, "clock", Decisions.scope(List.of(header)), text)
+                .choice("hours", Message.of("recording.clock.hours"))
+                .choice(MINUTES, Message.of("recording.clock.minutes"), isLikelyMinutes)
+                .question();
+    }
+
+    /** About another unit than that of the column. Nothing shows that the two are the same, so that is not recommended. */
+    public static Question unit(Column column, String found) {
+        Message text = Message.of("question.unit")
+                .with("column", Decisions.shown(column.source()))
+                .with("found", found)
+                .with("unit", column.unit().orElse(""));
+        return Entry.of(Kind.UNIT, column.name(), Decisions.scope(List.of(found)), text)
+                .choice("same", Message.of("question.unit.same"))
+                .orRefuse()
+                .withoutRecommendation();
+    }
+
+    /** About amounts in {@code others} than the currency of their column. */
+    public static Question currency(Column column, List<String> found, String currency, List<String> others) {
+        Message text = Message.of("question.currency")
+                .with("column", Decisions.shown(column.source()))
+                .with("currency", currency)
+                .with("others", others);
+        return Entry.of(Kind.UNIT, column.name(), Decisions.scope(found), text)
+                .choice("reject", Message.of("question.currency.reject"))
+                .orRefuse();
+    }
+
+    /** About cells whose formats show several currencies. */
+    public static Question shownCurrencies(String scope, Column column, List<String> currencies) {
+        Message text = Message.of("look.currencies")
+                .with("column", Decisions.shown(column.source()))
+                .with("currencies", currencies);
+        return Entry.of(Kind.UNIT, column.name(), scope, text).asItIs(false);
+    }
+
+    /** About a run whose steps in time do not fit the declared unit. */
+    public static Question timeScale(String column, String header, String declaredUnit, Unit unit) {
+        Message text = Message.of("run.other-scale")
+                .with("column", Decisions.shown(header))
+                .with("unit", unit.inWords());
+        return Entry.of(Kind.UNIT, column, Decisions.scope(List.of(declaredUnit)), text)
+                .refusal(true)
+                .choice("same", Message.of("question.unit.same"))
+                .question();
+    }
+
+    /** About an amount in cells that are merged over several lines. */
+    public static Question merged(String scope, Column column, String header, long first, long last) {
+        Message text = Message.of("look.merged")
+                .with("column", header)
+                .with("first", first)
+                .with("last", last);
+        return Entry.of(Kind.SECOND_TABLE, "merged-" + column.name(), scope, text)
+                .choice("once", Message.of("look.merged-once"))
+                .choice(Decisions.KEEP, Message.of("look.merged-each"))
+                .orRefuse();
+    }
+
+    /** About a sign that values were not understood, such as many rows that would be rejected. */
+    public static Question unread(String scope, String subject, Message sign, boolean isUsable) {
+        return Entry.of(Kind.SECOND_TABLE, subject, scope, sign).asItIs(isUsable);
+    }
+}
