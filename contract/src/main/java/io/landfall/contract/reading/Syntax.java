@@ -14,7 +14,8 @@ import java.util.List;
  *     it has no line feed; of DBF: the charset
  * @param cuts of aligned text: the character at which each field after the first begins, from 0
  * @param place of JSON and XML: the path to the rows, empty for the top; of a workbook: the name of the sheet
- * @param names of JSON: the name for the keys, or the names for the values of each array
+ * @param names of JSON: the name for the keys, or the names for the values of each array; of named lines: all names; of a
+ *     ruler: a sign that serves as its bar
  * @param transposedFrom of a text or a sheet: from this line on, its columns are read as lines; 0 if they are not
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -66,7 +67,14 @@ public record Syntax(
         /** The cells of a sheet. */
         SHEET,
         /** Fields between the crossings of a ruler, with or without bars. */
-        RULED
+        RULED,
+        /** Like {@link #LOOSE_QUOTES}, with tabs or any other white space around the quotes. */
+        PADDED_QUOTES,
+        /**
+         * A line {@code Name: value} or {@code Name=value} for each field. The cuts are the first and the last line of the records, and the
+         * place has the lines that begin or end each record.
+         */
+        NAMED_LINES
     }
 
     /** A syntax of text. */
@@ -122,6 +130,8 @@ public record Syntax(
                 || kind == Kind.ALIGNED
                 || kind == Kind.SPACES
                 || kind == Kind.RULED
+                || kind == Kind.PADDED_QUOTES
+                || kind == Kind.NAMED_LINES
                 || transposedFrom > 0;
     }
 
@@ -129,8 +139,10 @@ public record Syntax(
     public Message inWords() {
         return switch (kind) {
             case DELIMITED -> delimiterInWords();
-            case LOOSE_QUOTES, QUOTED_LINES -> Message.of("layout.loose-quotes").with("delimiter", delimiterInWords());
+            case LOOSE_QUOTES, QUOTED_LINES, PADDED_QUOTES ->
+                Message.of("layout.loose-quotes").with("delimiter", delimiterInWords());
             case ALIGNED, SPACES, RULED -> Message.of("layout.spaces");
+            case NAMED_LINES -> Message.of("layout.named-lines");
             case RECORDS ->
                 place.isEmpty() ? Message.NONE : Message.of("layout.place").with("place", place);
             case SHEET ->

@@ -70,7 +70,8 @@ final class JoinedTexts implements BatchReader {
                             texts.computeIfAbsent(context.columnOfField()[field], any -> new HashMap<>());
                     column.put(
                             head[0].line(),
-                            column.getOrDefault(head[0].line(), head[0].text(field)) + " " + row.text(field));
+                            (column.getOrDefault(head[0].line(), head[0].text(field)) + " " + row.text(field))
+                                    .stripLeading());
                 }
             }
             return true;

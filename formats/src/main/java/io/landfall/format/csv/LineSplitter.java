@@ -1,8 +1,10 @@
 package io.landfall.format.csv;
 
 import io.landfall.contract.reading.Syntax;
+import io.landfall.format.record.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /** Splits a line by the grammars that are not RFC 4180. */
@@ -11,10 +13,10 @@ public final class LineSplitter {
 
     private LineSplitter() {}
 
-    /** The cells of a line, by a syntax that {@linkplain Syntax#needsRewriting needs rewriting}. */
+    /** The cells of a line, by a syntax that {@linkplain Syntax#needsRewriting needs rewriting} and has a record in each line. */
     public static List<String> cells(String line, Syntax syntax) {
         if (syntax.kind() == Syntax.Kind.RULED) {
-            return Ruler.cells(line, syntax.cuts());
+            return Ruler.cells(line, syntax);
         }
         if (syntax.kind() == Syntax.Kind.SPACES) {
             return WORD.matcher(line)
@@ -29,7 +31,10 @@ public final class LineSplitter {
                         syntax.kind() == Syntax.Kind.QUOTED_LINES && isQuoted(line)
                                 ? undoubled(line.substring(1, line.length() - 1))
                                 : line,
-                        syntax.delimiter());
+                        syntax.delimiter(),
+                        syntax.kind() == Syntax.Kind.PADDED_QUOTES
+                                ? sign -> sign != syntax.delimiter() && Row.isSpace((char) sign)
+                                : sign -> sign == ' ');
     }
 
     /** Whether a whole line is one field in quotes. */
@@ -56,11 +61,11 @@ public final class LineSplitter {
         return cells;
     }
 
-    private static List<String> loose(String line, char delimiter) {
+    private static List<String> loose(String line, char delimiter, IntPredicate isPadding) {
         List<String> cells = new ArrayList<>();
         for (int from = 0; from <= line.length() && cells.size() <= TextGrid.MAX_FIELDS; ) {
-            int start = behindSpaces(line, from);
-            int closing = line.startsWith("\"", start) ? closing(line, start + 1, delimiter) : -1;
+            int start = behind(isPadding, line, from);
+            int closing = line.startsWith("\"", start) ? closing(line, start + 1, delimiter, isPadding) : -1;
             int end = line.indexOf(delimiter, Math.max(from, closing));
             end = end < 0 ? line.length() : end;
             cells.add(closing < 0 ? line.substring(from, end) : undoubled(line.substring(start + 1, closing)));
@@ -70,14 +75,14 @@ public final class LineSplitter {
     }
 
     /** The quote that ends the field; -1 if a delimiter after a lone quote comes first, or nothing. */
-    private static int closing(String line, int from, char delimiter) {
+    private static int closing(String line, int from, char delimiter, IntPredicate isPadding) {
         int quotes = 0;
         boolean lone = false;
         for (int at = from; at < line.length(); at++) {
             char c = line.charAt(at);
             if (c == '"') {
                 quotes++;
-                int next = behindSpaces(line, at + 1);
+                int next = behind(isPadding, line, at + 1);
                 if ((next == line.length() || line.charAt(next) == delimiter)
                         && (lone || quotes % 2 == 1 || next == line.length())) {
                     return at;
@@ -96,9 +101,9 @@ public final class LineSplitter {
         return text.replace("\"\"", "").contains("\"") ? text : text.replace("\"\"", "\"");
     }
 
-    private static int behindSpaces(String line, int from) {
+    private static int behind(IntPredicate isPadding, String line, int from) {
         int at = from;
-        while (at < line.length() && line.charAt(at) == ' ') {
+        while (at < line.length() && isPadding.test(line.charAt(at))) {
             at++;
         }
         return at;

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Rewrites a text line by line as RFC 4180 in UTF-8, so that one parser reads all grammars. */
@@ -19,16 +20,20 @@ final class RewrittenLines extends InputStream {
     private final Charset charset;
     private final Syntax syntax;
     private final char comment;
+    private final Optional<NamedRecords> records;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private ByteBuffer pending = ByteBuffer.allocate(0);
     private long lines;
     private boolean afterCr;
+    private boolean isAtEnd;
 
     RewrittenLines(InputStream in, Charset charset, Syntax syntax, char comment) {
         this.in = new BufferedInputStream(in);
         this.charset = charset;
         this.syntax = syntax;
         this.comment = comment;
+        this.records =
+                syntax.kind() == Syntax.Kind.NAMED_LINES ? Optional.of(new NamedRecords(syntax)) : Optional.empty();
     }
 
     /** The delimiter of the result. */
@@ -53,9 +58,13 @@ final class RewrittenLines extends InputStream {
     }
 
     private boolean fill() throws IOException {
-        if (pending.hasRemaining()) {
-            return true;
+        while (!pending.hasRemaining() && !isAtEnd) {
+            rewriteLine();
         }
+        return pending.hasRemaining();
+    }
+
+    private void rewriteLine() throws IOException {
         line.reset();
         lines++;
         int next = in.read();
@@ -65,21 +74,32 @@ final class RewrittenLines extends InputStream {
         for (; next >= 0 && next != '\n' && next != '\r'; next = in.read()) {
             line.write(next);
             if (line.size() > RecordScanner.MAX_RECORD_BYTES) {
-                throw new UnreadableFileException(
-                        "record-too-long",
-                        Message.of("text.long-record")
-                                .with("line", lines)
-                                .with("megabytes", RecordScanner.MAX_RECORD_BYTES >> 20)
-                                .with("cause", Message.of("text.perhaps-binary")));
+                throw tooLong(lines);
             }
         }
         afterCr = next == '\r';
-        String text = line.toString(charset);
-        byte[] bytes = (rewritten(text.startsWith("\uFEFF") ? text.substring(1) : text) + (next < 0 ? "" : "\n"))
+        isAtEnd = next < 0;
+        String written = line.toString(charset);
+        String text = written.startsWith("\uFEFF") ? written.substring(1) : written;
+        byte[] bytes = (records.isPresent()
+                        ? records.get().take(isComment(text) ? "" : text, lines)
+                        : rewritten(text) + (isAtEnd ? "" : "\n"))
                 .getBytes(StandardCharsets.UTF_8);
         invalidateReplacements(bytes);
         pending = ByteBuffer.wrap(bytes);
-        return pending.hasRemaining();
+    }
+
+    static UnreadableFileException tooLong(long line) {
+        return new UnreadableFileException(
+                "record-too-long",
+                Message.of("text.long-record")
+                        .with("line", line)
+                        .with("megabytes", RecordScanner.MAX_RECORD_BYTES >> 20)
+                        .with("cause", Message.of("text.perhaps-binary")));
+    }
+
+    private boolean isComment(String text) {
+        return comment != CsvDialect.NONE && !text.isEmpty() && text.charAt(0) == comment;
     }
 
     /** Bytes that could not be decoded stay invalid, so that their rows are rejected. */
@@ -92,7 +112,7 @@ final class RewrittenLines extends InputStream {
     }
 
     private String rewritten(String text) {
-        if (text.isEmpty() || (comment != CsvDialect.NONE && text.charAt(0) == comment)) {
+        if (text.isEmpty() || isComment(text)) {
             return text;
         }
         String between = String.valueOf(delimiter(syntax));

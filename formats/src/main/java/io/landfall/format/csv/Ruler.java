@@ -13,6 +13,11 @@ import java.util.stream.Stream;
 public final class Ruler {
     private static final String CROSSINGS = "+┼┬╪╤╬╦";
     private static final String BARS = "|│║";
+
+    /** Older programs print these in place of bars. */
+    private static final String OTHER_BARS = "!:¦";
+
+    private static final Pattern PLAIN = Pattern.compile(" *+[-=_─═][-=_─═|!:¦]{10,20000}+ *+");
     private static final Pattern LINE = Pattern.compile(" *+[-=+|─-╬]{5,20000}+ *+");
 
     /** Programs often print a value on the border, or just beyond it. */
@@ -20,30 +25,44 @@ public final class Ruler {
 
     private Ruler() {}
 
-    /** The syntax of the first ruler with the most columns. */
+    /** The syntax of the first ruler with the most columns. If no ruler has crossings, the bars of a line below one serve. */
     public static Optional<Syntax> find(List<String> lines) {
-        return lines.stream()
-                .filter(LINE.asMatchPredicate())
-                .map(Ruler::crossings)
-                .filter(cuts -> !cuts.isEmpty())
-                .max(Comparator.comparingInt(List::size))
-                .map(cuts -> new Syntax(Syntax.Kind.RULED, "", cuts, "", List.of()));
+        return widest(lines.stream().filter(LINE.asMatchPredicate()).map(line -> syntax(line, CROSSINGS, List.of())))
+                .or(() -> widest(IntStream.range(1, lines.size())
+                        .filter(at -> PLAIN.matcher(lines.get(at - 1)).matches())
+                        .boxed()
+                        .flatMap(at -> (BARS + OTHER_BARS)
+                                .chars()
+                                .mapToObj(Character::toString)
+                                .map(bar -> syntax(lines.get(at), bar, BARS.contains(bar) ? List.of() : List.of(bar)))
+                                .filter(syntax -> syntax.cuts().size() > 1))));
     }
 
-    private static List<Integer> crossings(String line) {
-        return IntStream.range(
+    private static Optional<Syntax> widest(Stream<Syntax> candidates) {
+        return candidates
+                .filter(syntax -> !syntax.cuts().isEmpty())
+                .max(Comparator.comparingInt(syntax -> syntax.cuts().size()));
+    }
+
+    /** The colon of a time is no bar. */
+    private static Syntax syntax(String line, String signs, List<String> otherBar) {
+        List<Integer> cuts = IntStream.range(
                         line.indexOf(line.strip()) + 1, line.stripTrailing().length() - 1)
-                .filter(at -> CROSSINGS.indexOf(line.charAt(at)) >= 0 && line.charAt(at - 1) != line.charAt(at))
+                .filter(at -> signs.indexOf(line.charAt(at)) >= 0
+                        && line.charAt(at - 1) != line.charAt(at)
+                        && !(Character.isDigit(line.charAt(at - 1)) && Character.isDigit(line.charAt(at + 1))))
                 .boxed()
                 .toList();
+        return new Syntax(Syntax.Kind.RULED, "", cuts, "", otherBar);
     }
 
     /** A word on a border belongs to the side that has most of it. A line with a word right across a border stays one cell. */
-    static List<String> cells(String written, List<Integer> cuts) {
+    static List<String> cells(String written, Syntax syntax) {
+        List<Integer> cuts = syntax.cuts();
         if (LINE.matcher(written).matches()) {
             return List.of("-".repeat(written.length()));
         }
-        String line = withoutBars(written, cuts);
+        String line = withoutBars(written, cuts, BARS + String.join("", syntax.names()));
         List<String> cells = new ArrayList<>();
         int from = 0;
         for (int cut : cuts) {
@@ -62,14 +81,14 @@ public final class Ruler {
     }
 
     /** It ends with a space. */
-    private static String withoutBars(String written, List<Integer> cuts) {
+    private static String withoutBars(String written, List<Integer> cuts, String bars) {
         StringBuilder line = new StringBuilder(written).append(' ');
         Stream.concat(
                         cuts.stream(),
                         Stream.of(
                                 written.indexOf(written.strip()),
                                 written.stripTrailing().length() - 1))
-                .filter(at -> at >= 0 && at < line.length() && BARS.indexOf(line.charAt(at)) >= 0)
+                .filter(at -> at >= 0 && at < line.length() && bars.indexOf(line.charAt(at)) >= 0)
                 .forEach(at -> line.setCharAt(at, ' '));
         return line.toString();
     }

@@ -5,6 +5,8 @@ import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.format.csv.LineSplitter;
+import io.landfall.format.csv.NamedLines;
+import io.landfall.format.csv.Ruler;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
@@ -49,14 +51,24 @@ public final class Delimiters {
         for (char sign : (USUAL + RARE).toCharArray()) {
             if (lines.stream().anyMatch(line -> line.indexOf(sign) >= 0)) {
                 Syntax syntax = delimited(sign, lines);
-                scores.put(
-                        syntax, sign == ':' ? 0 : score(head(text.with(syntax).grid(1)), sign));
+                // With tabs around its quotes, no record would be regular.
+                boolean isPadded = sign != '\t' && lines.stream().anyMatch(line -> line.contains("\"\t" + sign));
+                Syntax tried = isPadded ? Syntax.ofText(Syntax.Kind.PADDED_QUOTES, syntax.signs()) : syntax;
+                scores.put(syntax, sign == ':' ? 0 : score(head(text.with(tried).grid(1)), sign));
             }
         }
         Optional<Syntax> aligned = AlignedColumns.find(lines);
         if (aligned.isPresent()) {
             scores.put(aligned.get(), 0.9 * score(head(text.with(aligned.get()).grid(1)), ' '));
         }
+        Optional<Syntax> ruled = Ruler.find(lines);
+        if (ruled.isPresent()) {
+            scores.put(ruled.get(), 0.95 * score(head(text.with(ruled.get()).grid(1)), ' '));
+        }
+        // Named lines lose only to a table whose rows all have the size of its header, unless tabs align their values.
+        double ofNamed = lines.stream().anyMatch(line -> line.contains(":\t") || line.contains("\t:")) ? 1.5 : 1.2;
+        NamedLines.find(unsplit(text), lines)
+                .ifPresent(named -> scores.put(named.syntax(), named.isRegular() ? ofNamed : 0));
         Syntax spaces = Syntax.ofText(Syntax.Kind.SPACES, "");
         List<Row> words = head(text.with(spaces).grid(1));
         scores.put(spaces, hasNumbers(words) ? 0.8 * score(words, ' ') : 0);
@@ -80,17 +92,19 @@ public final class Delimiters {
         return row.line() == 1 && row.text(0).regionMatches(true, 0, "sep=", 0, 4);
     }
 
+    private static TextSource unsplit(TextSource text) {
+        return text.with(Syntax.ofText(Syntax.Kind.DELIMITED, String.valueOf(UNUSED)));
+    }
+
     static List<String> lines(TextSource text) throws IOException {
         List<String> lines = new ArrayList<>();
         long[] length = {0};
-        text.with(Syntax.ofText(Syntax.Kind.DELIMITED, String.valueOf(UNUSED)))
-                .grid(1)
-                .read(row -> {
-                    String line = String.join(" ", row.cells());
-                    lines.add(line);
-                    length[0] += line.length();
-                    return lines.size() < MAX_ROWS && length[0] < MAX_CHARS;
-                });
+        unsplit(text).grid(1).read(row -> {
+            String line = String.join(" ", row.cells());
+            lines.add(line);
+            length[0] += line.length();
+            return lines.size() < MAX_ROWS && length[0] < MAX_CHARS;
+        });
         return lines;
     }
 

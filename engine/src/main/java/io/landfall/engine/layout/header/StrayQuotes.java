@@ -39,6 +39,10 @@ final class StrayQuotes {
             return escaped;
         }
         TextSource loose = text.with(Syntax.ofText(Syntax.Kind.LOOSE_QUOTES, syntax.signs()));
+        TextSource padded = text.with(Syntax.ofText(Syntax.Kind.PADDED_QUOTES, syntax.signs()));
+        loose = Delimiters.head(loose.grid(1)).equals(Delimiters.head(padded.grid(1))) && !has(text, '\t')
+                ? loose
+                : padded;
         long left = count(loose, frame).broken;
         // Two stray quotes can join whole rows to one record that looks right.
         return (hasStrays && left < strict.broken)
@@ -65,7 +69,8 @@ final class StrayQuotes {
         text.grid(frame.firstLine()).read(row -> {
             boolean isStray = row.misquoted()
                     || (!text.syntax().needsRewriting()
-                            && row.cells().stream().anyMatch(cell -> cell.startsWith(" \"")));
+                            && row.cells().stream()
+                                    .anyMatch(cell -> cell.startsWith(" \"") || cell.startsWith("\t\"")));
             count.records++;
             count.strays += isStray ? 1 : 0;
             count.broken += isStray

@@ -69,7 +69,9 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
     private static Frame frame(TextSource text, Decisions decisions) throws IOException {
         Optional<TextHead> given = MarkedText.head(text, decisions.marks());
         return UnnamedField.settle(
-                given.isPresent() ? given.get().frame() : GuessedHeader.findUnsettled(rows(text.grid(1)), decisions),
+                given.isPresent()
+                        ? given.get().frame()
+                        : AlignedColumns.underlined(GuessedHeader.findUnsettled(rows(text.grid(1)), decisions)),
                 List.of(),
                 decisions);
     }

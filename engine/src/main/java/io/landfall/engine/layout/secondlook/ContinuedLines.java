@@ -47,8 +47,8 @@ final class ContinuedLines {
     }
 
     private boolean take(Row row) {
-        if (Remarks.isSeparator(row) && betweenPages.contains(row.line() - 1)) {
-            next = Frame.lineAfter(row);
+        if (Remarks.isSeparator(row) && (next == 0 || betweenPages.contains(row.line() - 1))) {
+            next = next == 0 ? 0 : Frame.lineAfter(row);
             return true;
         }
         if (!hasOnlyText(row)) {
@@ -77,13 +77,15 @@ final class ContinuedLines {
     }
 
     private boolean continues(Row row, Row above) {
+        // A text in the margin, left of the date, is a heading if it stands alone.
         String text = row.texts().get(0);
         return isIntact(row)
                 && isIntact(above)
                 && row.length() <= MAX_LENGTH
                 && shape.fit(above).isData()
-                && IntStream.range(0, row.extent()).allMatch(field -> row.isBlank(field) || !above.isBlank(field))
-                && (anchor == 0 || row.isBlank(0))
+                && IntStream.range(Math.min(anchor, 1), row.extent())
+                        .allMatch(field -> row.isBlank(field) || !above.isBlank(field))
+                && (anchor == 0 || row.isBlank(0) || row.filled() > 1)
                 && !row.marks().bold()
                 && !Remarks.isSeparator(row)
                 && !text.endsWith(":")
