@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
  * @param trailing whether records may have further fields that are blank
  * @param periods of a cross table: the period of each field that fills the column of values, in their order
  * @param mergedOnce of a sheet: the fields in which a number that is merged over several rows is 0 in all but the first
+ * @param filledDown the columns of the contract whose empty cells get the value above them, in the order of their fields. Only a date
+ *     reaches into the next group of an earlier one
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Fields(
@@ -28,13 +30,28 @@ public record Fields(
         long cutLine,
         boolean trailing,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> periods,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> mergedOnce) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> mergedOnce,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> filledDown) {
     /** Copies the collections. */
     public Fields {
         columns = List.copyOf(columns);
         sources = Map.copyOf(sources);
         periods = List.copyOf(periods);
         mergedOnce = List.copyOf(mergedOnce);
+        filledDown = List.copyOf(filledDown);
+    }
+
+    /** With empty cells that stay empty. */
+    public Fields(
+            int count,
+            List<Integer> columns,
+            Map<String, String> sources,
+            int omissible,
+            long cutLine,
+            boolean trailing,
+            List<String> periods,
+            List<Integer> mergedOnce) {
+        this(count, columns, sources, omissible, cutLine, trailing, periods, mergedOnce, List.of());
     }
 
     /** With each merged cell as the value of all its rows. */
@@ -62,12 +79,17 @@ public record Fields(
 
     /** The same fields in a cross table. */
     public Fields withPeriods(List<String> found) {
-        return new Fields(count, columns, sources, omissible, cutLine, trailing, found, mergedOnce);
+        return new Fields(count, columns, sources, omissible, cutLine, trailing, found, mergedOnce, filledDown);
     }
 
     /** The same with other {@link #mergedOnce}. */
     public Fields withMergedOnce(List<Integer> fields) {
-        return new Fields(count, columns, sources, omissible, cutLine, trailing, periods, fields);
+        return new Fields(count, columns, sources, omissible, cutLine, trailing, periods, fields, filledDown);
+    }
+
+    /** The same with other {@link #filledDown}. */
+    public Fields withFilledDown(List<Integer> filled) {
+        return new Fields(count, columns, sources, omissible, cutLine, trailing, periods, mergedOnce, filled);
     }
 
     /** How many rows a record gives. */

@@ -17,6 +17,7 @@ import io.landfall.engine.inspection.RecordSource;
 import io.landfall.engine.layout.GuessedSheets;
 import io.landfall.engine.layout.SheetHead;
 import io.landfall.engine.layout.TableFinder;
+import io.landfall.engine.layout.WrittenOnce;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.form.FormHead;
 import io.landfall.engine.layout.header.Delimiters;
@@ -105,7 +106,11 @@ record FoundTable(
         for (SheetHead block : blocks.subList(1, read.isWhole() ? blocks.size() : 1)) {
             rows = rows.followedBy(TableFinder.rows(block.body(), block.frame(), decisions.marks()));
         }
-        return new Opened(table, rows, read, lines.groups().size());
+        return new Opened(
+                table,
+                FilledRows.of(rows, head.frame(), lines, decisions),
+                read,
+                lines.groups().size());
     }
 
     /** The first rows of a text that begins with the {@linkplain #hasPlainHeader plain header} of another table; it needs no search. */
@@ -114,7 +119,9 @@ record FoundTable(
         String charset = TextHead.charset(ends.head(), CsvDialect.FIND_CHARSET, List.of(), decisions);
         TextSource text = new TextSource(ends.head(), charset, Syntax.of(dialect), CsvDialect.DEFAULT);
         List<Row> head = Delimiters.head(text.grid(1));
-        if (head.isEmpty() || !Frame.of(head, 0, 1).names().equals(names)) {
+        if (head.isEmpty()
+                || !Frame.of(head, 0, 1).names().equals(names)
+                || !WrittenOnce.among(head.subList(1, head.size()), names).isEmpty()) {
             return Optional.empty();
         }
         Frame frame = Frame.of(head, 0, 1);
@@ -174,7 +181,10 @@ record FoundTable(
         Grid body = head.columns().of(ends.isEmpty() ? head.text().grid(frame.bodyLine()) : read.grid());
         Lines lines = TableFinder.lines(body, frame, decisions.marks());
         return new Opened(
-                table, TableFinder.without(body, lines), read, lines.groups().size());
+                table,
+                FilledRows.of(TableFinder.without(body, lines), frame, lines, decisions),
+                read,
+                lines.groups().size());
     }
 
     private static FoundTable framed(

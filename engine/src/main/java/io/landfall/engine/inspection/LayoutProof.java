@@ -65,6 +65,7 @@ public final class LayoutProof {
                 && typed.rejected().stream().noneMatch(row -> row.rule().equals("unique"))
                 && screen.isPlain(batch, typed)
                 && !contradictsPath(batch, typed)
+                && !(isText && batch.firstRow() == 1 && FirstRows.haveValuesWrittenOnce(batch))
                 && !(isText && new ValidRows(typed).raiseDoubt(sums, rows));
     }
 

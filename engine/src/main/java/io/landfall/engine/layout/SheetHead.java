@@ -232,7 +232,8 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
         return Fields.of(IntStream.of(fieldOfColumn(columns, List.of()))
                         .map(field -> field < 0 ? -1 : columnOfField[field])
                         .toArray())
-                .withPeriods(fields.periods());
+                .withPeriods(fields.periods())
+                .withFilledDown(fields.filledDown());
     }
 
     /** The same for the values of a total. */

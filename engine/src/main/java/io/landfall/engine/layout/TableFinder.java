@@ -216,6 +216,7 @@ public final class TableFinder {
         UnreadValues.check(without(records, lines), frame, columns.ofField(), terms);
         FormLines.check(records, without(records, lines), columns.ofField(), terms);
         PeriodAbove.note(frame, decisions);
+        List<Integer> filled = WrittenOnce.settle(frame, lines, field -> columns.ofField()[field] >= 0, decisions);
         RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
         Spellings spellings = new Spellings(terms, columns.ofField(), frame.scope(), head.asDeclared());
         NewFields added = new NewFields(contract, frame.names(), columns.unknown());
@@ -236,7 +237,13 @@ public final class TableFinder {
                 head.syntax(),
                 lines,
                 lengths.fields(
-                        columns.ofField(), decisions, DoubtPolicy.of(contract).grows(), sampled),
+                                columns.ofField(),
+                                decisions,
+                                DoubtPolicy.of(contract).grows(),
+                                sampled)
+                        .withFilledDown(filled.stream()
+                                .map(field -> columns.ofField()[field])
+                                .toList()),
                 spellings.decide(
                         delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.')),
                 sorted.total(),

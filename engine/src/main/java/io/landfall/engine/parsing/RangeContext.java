@@ -119,6 +119,11 @@ public record RangeContext(
         return new RangeContext(split, file, range, contract, columnOfField, lastOfSplit, false, Optional.empty());
     }
 
+    /** The same for another range of its table. */
+    RangeContext at(RecordRange other) {
+        return new RangeContext(split, file, other, contract, columnOfField, false, false, Optional.empty());
+    }
+
     /** Whether it is the last range of its file. */
     public boolean isLastOfFile() {
         return range.index() == file.ranges().size() - 1;

@@ -221,6 +221,14 @@ public final class SliceBatch implements FieldSink {
         ascii = ascii && EightBytes.areAscii(data, before, end);
     }
 
+    /** Gives a row the field of a row above it. */
+    void repeat(int column, int from, int to) {
+        slices[column][to] = slices[column][from];
+        fault(from, column)
+                .ifPresent(reason ->
+                        faults.computeIfAbsent(to, any -> new HashMap<>()).put(column, reason));
+    }
+
     void correctedBy(Corrections made) {
         corrections = made;
     }

@@ -77,11 +77,14 @@ public final class SplitReader implements BatchReader {
     private BatchReader asItCame(RangeContext context) throws IOException {
         RawCopy copy = context.file().raw().orElseThrow(NoSuchElementException::new);
         if (context.isAsItLies() && !JoinedTexts.isNeededBy(context)) {
-            long start = copy.offset() + context.range().start();
-            return Unpivoted.of(
+            return arranged(
                     context,
                     pool,
-                    wide -> new DelimitedReader(wide, stream(copy.path()).from(start), pool));
+                    each -> new DelimitedReader(
+                            each,
+                            stream(copy.path())
+                                    .from(copy.offset() + each.range().start()),
+                            pool));
         }
         Container content = container(context.file(), copy);
         BatchReader rows = open(context, content, pool);
@@ -93,8 +96,12 @@ public final class SplitReader implements BatchReader {
 
     /** Opens a range of a file that is read through its container. */
     static BatchReader open(RangeContext context, Container container, BatchPool pool) throws IOException {
-        return Unpivoted.of(
-                context, pool, wide -> JoinedTexts.of(wide, container, () -> records(wide, container, pool)));
+        return arranged(context, pool, each -> JoinedTexts.of(each, container, () -> records(each, container, pool)));
+    }
+
+    private static BatchReader arranged(RangeContext context, BatchPool pool, Unpivoted.Opener records)
+            throws IOException {
+        return Unpivoted.of(context, pool, wide -> FilledDown.of(wide, pool, records));
     }
 
     private static BatchReader records(RangeContext context, Container container, BatchPool pool) throws IOException {

@@ -174,4 +174,17 @@ public final class LineQuestions {
                 .choice(Decisions.KEEP, Message.of("question.second-table.keep"))
                 .question();
     }
+
+    /** Whether the empty cells of some columns stand for the value above them. */
+    public static Question writtenOnce(String scope, List<String> columns) {
+        return new Question(
+                Question.Kind.SECOND_TABLE,
+                "written-once",
+                scope,
+                Message.of("printed.once").with("columns", Decisions.listed(columns)),
+                List.of(
+                        new Choice("fill", Message.of("printed.once.fill")),
+                        new Choice(Decisions.KEEP, Message.of("printed.once.keep")),
+                        Decisions.refusal()));
+    }
 }
