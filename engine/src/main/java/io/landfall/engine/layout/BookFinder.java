@@ -94,11 +94,11 @@ public final class BookFinder {
             return sheets;
         }
         Map<Sheet, TitleUnit> units = new LinkedHashMap<>();
-        Map<Sheet, Frame> frames = new LinkedHashMap<>();
+        Map<Sheet, SheetSubjects.Subject> subjects = new LinkedHashMap<>();
         for (Sheet sheet : sheets) {
             names.findHeader(SheetHead.of(sheet, contract).frame().rows()).ifPresent(frame -> {
                 TitleUnit.above(frame).ifPresent(unit -> units.put(sheet, unit));
-                frames.put(sheet, new Frame(frame.titles(), frame.header(), List.of(), frame.names(), List.of()));
+                subjects.put(sheet, SheetSubjects.Subject.of(sheet, frame));
             });
         }
         Optional<TitleUnit> usual = TitleUnit.declared(contract)
@@ -114,9 +114,9 @@ public final class BookFinder {
                 kept.remove(each.getKey());
             }
         }
-        frames.keySet()
+        subjects.keySet()
                 .removeIf(sheet -> units.containsKey(sheet) && units.get(sheet).differsFrom(usual.orElseThrow()));
-        kept.removeAll(SheetSubjects.unwanted(frames, decisions));
+        kept.removeAll(SheetSubjects.unwanted(List.copyOf(subjects.values()), decisions));
         return kept;
     }
 

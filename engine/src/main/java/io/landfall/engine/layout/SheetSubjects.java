@@ -1,99 +1,141 @@
 package io.landfall.engine.layout;
 
+import static io.landfall.engine.value.TitleWords.letters;
+
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.CrossTable;
 import io.landfall.engine.layout.mark.Wording;
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.question.Advice;
 import io.landfall.engine.question.TableQuestions;
+import io.landfall.engine.value.TitleWords;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.record.CellType;
+import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-/** If columns are periods and sheets are only numbered, nothing but the titles says what the numbers are. */
+/** Finds sheets that have the headers of the first, but another measure. Branches and months add up, and such sheets don't. */
 final class SheetSubjects {
-    private static final Pattern WORD = Pattern.compile("\\p{L}+");
+    /** The sum of evidence from which a person is asked. */
+    private static final int ENOUGH = 3;
 
     private SheetSubjects() {}
 
-    /** Asks about each such sheet with another title than the first, and returns those that are left out. */
-    static List<Sheet> unwanted(Map<Sheet, Frame> frames, Decisions decisions) throws UnreadableFileException {
-        List<Map.Entry<Sheet, Frame>> tables = frames.entrySet().stream()
-                .filter(each -> CrossTable.periods(each.getValue().names()).size() > 1)
+    /**
+     * What a sheet is about.
+     *
+     * @param namesMeasure whether a header says what the numbers are, as "Amount" does, and "Women" or "2024" do not
+     * @param labels of its first rows, with their dates
+     * @param figures of those rows, without their signs
+     */
+    record Subject(
+            Sheet sheet,
+            List<String> titles,
+            boolean hasPeriods,
+            boolean namesMeasure,
+            Set<String> labels,
+            DoubleSummaryStatistics figures,
+            boolean hasFractions) {
+        private static final int MAX_ROWS = 50;
+
+        static Subject of(Sheet sheet, Frame frame) {
+            Set<String> labels = new HashSet<>();
+            List<Double> figures = new ArrayList<>();
+            for (Row row : frame.below().stream().limit(MAX_ROWS).toList()) {
+                labels.add(row.texts().stream()
+                        .filter(text -> CellKind.of(text) != CellKind.NUMBER)
+                        .collect(Collectors.joining("|")));
+                IntStream.range(1, row.size())
+                        .filter(field -> row.type(field) == CellType.NUMBER
+                                && row.text(field).matches("-?\\d+(\\.\\d+)?"))
+                        .forEach(field -> figures.add(Math.abs(Double.parseDouble(row.text(field)))));
+            }
+            return new Subject(
+                    sheet,
+                    frame.titles().stream()
+                            .flatMap(row -> row.texts().stream())
+                            .filter(Wording::hasLetters)
+                            .toList(),
+                    CrossTable.periods(frame.names()).size() > 1,
+                    frame.names().stream().skip(1).anyMatch(TitleWords::isMeasure),
+                    labels,
+                    figures.stream().mapToDouble(Double::doubleValue).summaryStatistics(),
+                    figures.stream().anyMatch(figure -> figure != Math.rint(figure)));
+        }
+    }
+
+    /** Asks about each such sheet, and returns those that are left out. Summaries have a question of their own. */
+    static List<Sheet> unwanted(List<Subject> all, Decisions decisions) throws UnreadableFileException {
+        List<Subject> subjects = all.stream()
+                .filter(each ->
+                        !Vocabulary.occursIn(Meaning.SUMMARY, each.sheet().name()))
                 .toList();
+        double sum =
+                subjects.stream().mapToDouble(each -> each.figures().getSum()).sum();
         List<Sheet> unwanted = new ArrayList<>();
-        for (Map.Entry<Sheet, Frame> table : tables) {
-            Sheet first = tables.get(0).getKey();
+        for (Subject own : subjects) {
+            Subject first = subjects.get(0);
             List<String> usual =
-                    titles(tables.get(0).getValue()).map(SheetSubjects::letters).toList();
-            List<String> others = titles(table.getValue())
+                    first.titles().stream().map(TitleWords::letters).toList();
+            List<String> others = own.titles().stream()
                     .filter(title -> !usual.contains(letters(title)))
                     .toList();
             Optional<String> subject = others.stream()
-                    .filter(title -> !keepsSubject(title, tables.get(0).getValue()))
+                    .filter(title -> !TitleWords.keepsSubject(title, first.titles()))
                     .findFirst();
-            Optional<String> other = subject.or(() -> others.stream().findFirst());
-            // Branches add up, and different indicators don't.
-            Advice advice = subject.isEmpty() ? Advice.KEEP : Advice.LEAVE_OUT;
-            if (other.isPresent()
-                    && letters(table.getKey().name()).equals(letters(first.name()))
-                    && decisions.confirms(
-                            TableQuestions.otherTitle(table.getKey().name(), other.get(), first.name(), advice))) {
-                unwanted.add(table.getKey());
+            Optional<String> title = subject.or(() -> others.stream().findFirst());
+            boolean isNumbered =
+                    letters(own.sheet().name()).equals(letters(first.sheet().name()));
+            // With periods as columns and numbers as names, nothing but the titles says what the numbers are.
+            boolean hasOnlyTitle = title.isPresent() && isNumbered && own.hasPeriods() && first.hasPeriods();
+            boolean isOther = (subject.isPresent() || (title.isEmpty() && !isNumbered))
+                    && !(subjects.size() > 2 && Math.abs(2 * first.figures().getSum() - sum) < sum / 1_000)
+                    && evidence(own, first, subject.orElse(""), isNumbered) >= ENOUGH;
+            Advice advice = subject.isEmpty() && !isOther ? Advice.KEEP : Advice.LEAVE_OUT;
+            if ((hasOnlyTitle || isOther)
+                    && decisions.confirms(TableQuestions.otherTitle(
+                            own.sheet().name(), title.orElse(""), first.sheet().name(), advice))) {
+                unwanted.add(own.sheet());
             }
         }
         return unwanted;
     }
 
-    /** Whether a title differs from those of the first sheet only by a place or an office, or is a remark. */
-    private static boolean keepsSubject(String title, Frame first) {
-        if (Stream.of(Meaning.CONTINUED, Meaning.FOOTNOTE).anyMatch(meaning -> Vocabulary.starts(meaning, title))) {
-            return true;
+    private static int evidence(Subject own, Subject first, String title, boolean isNumbered) {
+        String name = own.sheet().name();
+        int evidence = own.namesMeasure() ? 0 : 1;
+        if (!title.isEmpty()) {
+            evidence += TitleWords.addsPhrase(title, first.titles()) || isNumbered
+                    ? 2
+                    : letters(title).equals(letters(name)) ? 0 : 1;
         }
-        Set<String> known = titles(first)
-                .flatMap(text -> WORD.matcher(text).results())
-                .map(word -> letters(word.group()))
-                .collect(Collectors.toSet());
-        List<MatchResult> added = WORD.matcher(title)
-                .results()
-                .filter(word -> !known.contains(letters(word.group())))
-                .toList();
-        if (added.isEmpty()) {
-            return false;
+        List<String> ours = title.isEmpty() ? List.of(name) : own.titles();
+        List<String> theirs = title.isEmpty() ? List.of(first.sheet().name()) : first.titles();
+        boolean addsMeasure = TitleWords.addsMeasure(ours, theirs);
+        boolean lacksMeasure = TitleWords.addsMeasure(theirs, ours);
+        evidence += addsMeasure && lacksMeasure
+                ? 4
+                : (addsMeasure || lacksMeasure) && !title.isEmpty() && !theirs.isEmpty() ? 1 : 0;
+        evidence -= isNumbered && TitleWords.namesPeriod(name) ? 2 : 0;
+        if (2 * own.labels().stream().filter(first.labels()::contains).count()
+                <= own.labels().size()) {
+            return evidence - 1;
         }
-        if (added.stream().allMatch(word -> Vocabulary.is(Meaning.CONTINUED, word.group()))) {
-            return true;
-        }
-        if (added.stream().anyMatch(word -> Character.isLowerCase(word.group().charAt(0)))) {
-            return false;
-        }
-        String front = title.substring(0, added.get(0).start());
-        String before = Vocabulary.wordsOf(front).replaceFirst(".* ", "");
-        String after = Vocabulary.wordsOf(
-                        title.substring(added.get(added.size() - 1).end()))
-                .replaceFirst(" .*", "");
-        return Vocabulary.occursIn(Meaning.OFFICE, before + " " + after)
-                || Vocabulary.occursIn(Meaning.COMPANY, before + " " + after)
-                || Vocabulary.is(Meaning.IN, before)
-                || (front.matches(".*\\p{L} ?[,–—-] ") && !Vocabulary.occursIn(Meaning.INDICATOR, before));
-    }
-
-    private static Stream<String> titles(Frame frame) {
-        return frame.titles().stream().flatMap(row -> row.texts().stream()).filter(Wording::hasLetters);
-    }
-
-    private static String letters(String text) {
-        return Wording.general(text).replaceAll("\\P{L}", "").toLowerCase(Locale.ROOT);
+        double scale =
+                Math.abs(Math.log10(own.figures().getAverage() / first.figures().getAverage()));
+        boolean areUnlike = scale >= 1
+                || (own.hasFractions() != first.hasFractions() && own.figures().getCount() > 5);
+        return evidence + (areUnlike && Double.isFinite(scale) ? 2 : 0);
     }
 }

@@ -4,14 +4,18 @@ import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.Advice;
 import io.landfall.engine.question.TableQuestions;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Asks about a second table beside the first: behind an empty column, with the same names or another length. */
@@ -33,21 +37,36 @@ final class SideTables {
                                 && !head.frame().header().isEmpty()))
                 .boxed()
                 .toList();
-        for (int i = 2; i + 1 < named.size(); i++) {
+        List<Integer> gaps = IntStream.range(1, named.size())
+                .filter(i -> isGap(
+                        head,
+                        head.columns().get(named.get(i - 1)),
+                        head.columns().get(named.get(i))))
+                .boxed()
+                .toList();
+        // Report generators put empty columns between most columns of one table.
+        boolean areSpacers = 2 * gaps.size() >= named.size();
+        for (int i : gaps) {
             int field = named.get(i);
-            if (!isGap(
-                    head, head.columns().get(named.get(i - 1)), head.columns().get(field))) {
+            NavigableSet<Long> left = lines(head, 0, field);
+            NavigableSet<Long> right = lines(head, field, names.size());
+            if (i < 2 || i + 1 == named.size() || right.isEmpty()) {
                 continue;
             }
+            // Tables side by side begin together, and the shorter one has no holes. The names of groups have.
+            boolean areSameRows = areSpacers
+                    || (!left.isEmpty()
+                            && (left.last().equals(right.last())
+                                    || (right.containsAll(left)
+                                            && right.headSet(left.last()).size() >= left.size())));
             boolean wantsRight = IntStream.range(field, names.size()).anyMatch(isWanted);
-            if (lastLine(head, field, names.size()) == 0
-                    || (wantsRight && IntStream.range(0, field).anyMatch(isWanted))
-                    || (lastLine(head, 0, field) == lastLine(head, field, names.size())
-                            && !names.get(field).equals(names.get(named.get(0))))) {
+            if ((wantsRight && IntStream.range(0, field).anyMatch(isWanted))
+                    || (areSameRows && !names.get(field).equals(names.get(named.get(0))))) {
                 continue;
             }
             List<Integer> others = wantsRight ? named.subList(0, i) : named.subList(i, named.size());
-            if (!isOtherTable(head, others, decisions)) {
+            Advice advice = !wantsRight && right.size() > 2 * left.size() ? Advice.KEEP : Advice.LEAVE_OUT;
+            if (!isOtherTable(head, others, advice, decisions)) {
                 return head;
             }
             return wantsRight ? head.only(field, names.size(), List.of()) : head.only(0, field, head.margin());
@@ -65,19 +84,18 @@ final class SideTables {
                                 && merge.right() >= right - 1);
     }
 
-    private static long lastLine(SheetHead head, int from, int to) {
+    private static NavigableSet<Long> lines(SheetHead head, int from, int to) {
         return head.frame().below().stream()
                 .filter(row -> Totals.labelField(row) < 0
                         && IntStream.range(from, to)
                                         .filter(field -> !row.isBlank(field))
                                         .count()
                                 > 1)
-                .mapToLong(Row::line)
-                .max()
-                .orElse(0);
+                .map(Row::line)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static boolean isOtherTable(SheetHead head, List<Integer> fields, Decisions decisions)
+    private static boolean isOtherTable(SheetHead head, List<Integer> fields, Advice advice, Decisions decisions)
             throws UnreadableFileException {
         IntFunction<String> letters = field -> Sheet.letters(head.columns().get(field));
         List<String> names = fields.stream()
@@ -85,7 +103,7 @@ final class SideTables {
                         ? letters.apply(field)
                         : head.frame().names().get(field))
                 .toList();
-        Question question = TableQuestions.beside(head.frame().scope(), letters.apply(fields.get(0)), names);
+        Question question = TableQuestions.beside(head.frame().scope(), letters.apply(fields.get(0)), names, advice);
         return decisions.decide(question, Decisions.KEEP).equals(Decisions.LEAVE_OUT);
     }
 }

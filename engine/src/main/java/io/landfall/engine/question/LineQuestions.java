@@ -177,14 +177,10 @@ public final class LineQuestions {
 
     /** Whether the empty cells of some columns stand for the value above them. */
     public static Question writtenOnce(String scope, List<String> columns) {
-        return new Question(
-                Question.Kind.SECOND_TABLE,
-                "written-once",
-                scope,
-                Message.of("printed.once").with("columns", Decisions.listed(columns)),
-                List.of(
-                        new Choice("fill", Message.of("printed.once.fill")),
-                        new Choice(Decisions.KEEP, Message.of("printed.once.keep")),
-                        Decisions.refusal()));
+        Message text = Message.of("printed.once").with("columns", Decisions.listed(columns));
+        return Entry.of(Kind.SECOND_TABLE, "written-once", scope, text)
+                .choice("fill", Message.of("printed.once.fill"))
+                .choice(Decisions.KEEP, Message.of("printed.once.keep"))
+                .orRefuse();
     }
 }

@@ -51,11 +51,16 @@ public final class TableQuestions {
         return sheet("unit", sheet, text, Advice.LEAVE_OUT);
     }
 
+    /** About a sheet that may hold another measure. The title is empty if only its name or its numbers suggest that. */
     public static Question otherTitle(String sheet, String title, String firstSheet, Advice advice) {
-        Message text = Message.of("look.sheet-title")
-                .with("sheet", Decisions.shown(sheet))
-                .with("title", Decisions.shown(title))
-                .with("other", Decisions.shown(firstSheet));
+        Message text = title.isEmpty()
+                ? Message.of("look.sheet-measure")
+                        .with("sheet", Decisions.shown(sheet))
+                        .with("other", Decisions.shown(firstSheet))
+                : Message.of("look.sheet-title")
+                        .with("sheet", Decisions.shown(sheet))
+                        .with("title", Decisions.shown(title))
+                        .with("other", Decisions.shown(firstSheet));
         return sheet("title", sheet, text, advice);
     }
 
@@ -65,11 +70,10 @@ public final class TableQuestions {
     }
 
     /** About a second table that begins in the column with these letters. */
-    public static Question beside(String scope, String letters, List<String> names) {
+    public static Question beside(String scope, String letters, List<String> names, Advice advice) {
         Message text = Message.of("sheet.beside").with("column", letters).with("names", Decisions.listed(names));
         return Entry.of(Kind.SECOND_TABLE, "beside", scope, text)
-                .leaveOutOrKeep(
-                        Message.of("sheet.beside.leave-out"), Message.of("sheet.beside.keep"), Advice.LEAVE_OUT);
+                .leaveOutOrKeep(Message.of("sheet.beside.leave-out"), Message.of("sheet.beside.keep"), advice);
     }
 
     /** About two lists of a document that have the same names. */

@@ -75,6 +75,7 @@ class QuestionIdsTest {
                 "total:4@17f4a4741fa2 *leave-out keep refuse");
         has(LineQuestions.turnover(4, "Paid", "70", BigDecimal.ONE), "total:4@127901ae8b40 *as-is refuse");
         has(LineQuestions.continued("1f", "and", ANY), "second-table:continued@1f *join keep refuse");
+        has(LineQuestions.writtenOnce("1f", List.of("day")), "second-table:written-once@1f *fill keep refuse");
         has(LineQuestions.unsplit("1f", "a b"), "second-table:unsplit@1f refuse keep");
         has(LineQuestions.tooLong("1f", 5), "second-table:long@1f refuse keep");
         has(LineQuestions.unseen(9, "All"), "unseen-rows@large *whole as-is");
@@ -97,7 +98,9 @@ class QuestionIdsTest {
         has(
                 TableQuestions.otherTitle("May", "Oak", "All", Advice.LEAVE_OUT),
                 "sheet:title@8c78fe5b9936 *leave-out keep refuse");
-        has(TableQuestions.beside("1f", "E", List.of()), "second-table:beside@1f *leave-out keep refuse");
+        has(
+                TableQuestions.beside("1f", "E", List.of(), Advice.LEAVE_OUT),
+                "second-table:beside@1f *leave-out keep refuse");
         has(TableQuestions.lists("a", "b"), "list@7e18f737311b *first second refuse");
         has(TableQuestions.zipRepeats("a", "b"), "second-table:zip@repeats refuse keep");
     }
