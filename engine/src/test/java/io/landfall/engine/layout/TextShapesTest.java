@@ -32,7 +32,7 @@ class TextShapesTest {
     })
     void readsAPrintedTableByItsRuler(String ruler, String bar) throws IOException {
         String text = """
-                FUEL LOG
+                FUEL LOG              PAGE 1
                 ~
                  TRUCK|   DAY    | FUEL,  | AMOUNT
                  PLATE|          | PUMP   |    DUE
@@ -42,6 +42,12 @@ class TextShapesTest {
                 FLEET  2025-03-12 PETROL     18.25
                        2025-03-14 DIESEL     93.10
                                     MILL
+                ~
+                FUEL LOG              PAGE 2
+                ~
+                 TRUCK|   DAY    | FUEL,  | AMOUNT
+                 PLATE|          | PUMP   |    DUE
+                ~
                        2025-03-17 DIESEL     40.05
                 ~
                 """.replace("~", ruler).replace("|", bar);

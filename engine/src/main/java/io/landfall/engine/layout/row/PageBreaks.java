@@ -168,8 +168,10 @@ public final class PageBreaks {
         if (isCarried(row, text)) {
             return Role.CARRIED;
         }
+        // The number of a page may stand in a column of numbers.
         if (fit.isData()
                 && !shape.numbers(row).isEmpty()
+                && !(titles.contains(Vocabulary.wordsOf(text)) && hasPageNumber(text))
                 && !NUMBER.matcher(text).matches()) {
             return Totals.labelField(row) >= 0 ? Role.TOTAL : Role.DATA;
         }
