@@ -89,7 +89,7 @@ public final class WrittenOnce {
         // Blanks only at the end are rather footers or open items, unless one value stands for the whole table.
         if (blanks < 2
                 || (written.length() == heads && heads > (isLeading ? 1 : 0) && found.isEmpty())
-                || !areAlike(field, written)) {
+                || !(isFirstDate || areAlike(field, written))) {
             return false;
         }
         int changes = changes(field, written).cardinality();

@@ -83,6 +83,15 @@ class WrittenOnceTest {
     }
 
     @Test
+    void aDateMayHaveALineOfItsOwn() throws IOException {
+        byte[] file =
+                Reading.utf8("day,item,amount\n2025-03-31,,\n,tea,4.5\n,fig,7.5\n2025-04-01,,\n,rye,2.5\n,oat,8.5\n");
+
+        assertThat(Reading.answered(draft(file), file, 0).rows())
+                .contains("2025-03-31|fig|7.50", "2025-04-01|rye|2.50");
+    }
+
+    @Test
     void fillsTheRowsOfACrossTable() throws IOException {
         DatasetContract cross = Reading.contract(
                 "{name: area, logicalType: string}, {name: town, logicalType: string}, {name: year, logicalType: string}, {name: n, logicalType: integer}",
