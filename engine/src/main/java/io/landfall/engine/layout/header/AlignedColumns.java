@@ -1,6 +1,7 @@
 package io.landfall.engine.layout.header;
 
 import io.landfall.contract.reading.Syntax;
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.PageBreaks;
 import io.landfall.engine.layout.row.Remarks;
@@ -44,15 +45,19 @@ final class AlignedColumns {
         int end = top;
         while (end < Math.min(rows.size() - 1, top + MAX_HEADER_LINES)
                 && !Remarks.isSeparator(rows.get(end))
-                && frame.shape().fit(rows.get(end)).good() == 0) {
+                && !hasValue(rows.get(end))) {
             end++;
         }
         return !frame.header().isEmpty()
                         && end > top + frame.header().size() + frame.units().size()
-                        && frame.shape().hasTypes()
+                        && rows.stream().skip(end).limit(MAX_HEADER_LINES).anyMatch(AlignedColumns::hasValue)
                         && Remarks.isSeparator(rows.get(end))
                 ? Frame.of(rows, top, end)
                 : frame;
+    }
+
+    private static boolean hasValue(Row row) {
+        return row.texts().stream().anyMatch(text -> CellKind.of(text).isTyped());
     }
 
     /** The headers and footers of printed pages run across the columns. */
