@@ -60,7 +60,7 @@ public final class DeclaredHead {
         TextHead head = head(MarkedText.transposed(
                 MarkedText.split(declared, decisions.marks()).orElse(declared), decisions.marks()));
         TextSource text =
-                StrayQuotes.repair(head.text(), head.frame(), decisions.policy().neverWaits());
+                TextHead.repaired(head.text(), head.frame(), decisions.policy().neverWaits());
         if (!text.equals(head.text())) {
             head = head(text);
         }

@@ -9,6 +9,7 @@ import io.landfall.engine.layout.mark.MarkedColumns;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.question.ValueQuestions;
+import io.landfall.format.csv.StrayQuotes;
 import io.landfall.format.csv.TextGrid;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Grid;
@@ -58,12 +59,19 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
         TextSource text = MarkedText.transposed(MarkedText.likeliest(plain, decisions.marks()), decisions.marks());
         Optional<TextHead> given = MarkedText.head(text, decisions.marks());
         text = given.isPresent()
-                ? StrayQuotes.repair(given.get().text(), given.get().frame(), false)
-                : StrayQuotes.repair(
+                ? repaired(given.get().text(), given.get().frame(), false)
+                : repaired(
                         text,
                         GuessedHeader.find(rows(text.grid(1)), new Decisions(Map.of(), Decisions.Asker.ASSUME)),
                         false);
         return new TextHead(text, frame(text, decisions), 1, false).marked(decisions);
+    }
+
+    /** The text with the grammar of quotes that suits a frame; see {@link StrayQuotes#repair}. */
+    static TextSource repaired(TextSource text, Frame frame, boolean onlyHabits) throws IOException {
+        int width = Frame.usualSize(frame.below().size() > 2 ? frame.below() : List.of(new Row(0, frame.names())));
+        return StrayQuotes.repair(
+                text, new StrayQuotes.Table(frame.firstLine(), frame.names().size(), width), onlyHabits);
     }
 
     private static Frame frame(TextSource text, Decisions decisions) throws IOException {
