@@ -158,6 +158,23 @@ class ChangingColumnsTest {
     }
 
     @Test
+    void aColumnWithoutValuesTakesTheTypeOfItsFirstOnesAndIsAddedUp() throws Exception {
+        start(SERIES + """
+                  - {property: landfall.oddValues, value: empty}
+                  - {property: landfall.overview, value: {sums: [fee]}}
+                """);
+        String header = "Day,Tool,Depot,Fee,Amount\n";
+        send("feb.csv", header + "2026-02-05,Saw,4,70,\n");
+        assertThat(job.contract(DATASET).reading().open()).containsExactly("type:amount");
+
+        send("mar.csv", header + "2026-03-05,Pump,north,90,12.50\n");
+
+        assertThat(rows("\"Tool\", \"Amount\" * 2")).hasSize(3).last().isEqualTo("Pump|25.00");
+        assertThat(job.contract(DATASET).reading().open()).isEmpty();
+        assertThat(job.contract(DATASET).overview().sums()).containsExactly("fee", "amount");
+    }
+
+    @Test
     void addsColumnsAndWidensTypesWithoutAQuestion() throws Exception {
         start(SERIES);
         send("feb.csv", "Day,Tool,Depot,Fee,Hours\n2026-02-05,Saw,4,20.5,3\n");

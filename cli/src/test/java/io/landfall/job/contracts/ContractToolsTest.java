@@ -85,6 +85,8 @@ class ContractToolsTest {
         assertThat(run("draft", "pumps.csv", "--out", "pumps.odcs.yaml")).isEqualTo(2);
         assertThat(err()).contains("exists already");
 
+        Path contract = folder.resolve("pumps.odcs.yaml");
+        Files.writeString(contract, Files.readString(contract).replace("value: empty", "value: reject"));
         assertThat(run("check", "pumps.odcs.yaml")).isZero();
         Files.writeString(folder.resolve("later.csv"), "pump,pressure\nA,high\nB,2.5\nC,low\n");
         Files.writeString(folder.resolve("other.csv"), "colour\nred\n");

@@ -35,6 +35,7 @@ final class ContractParser {
                             ReadingRulesParser.IGNORED_COLUMNS,
                             ReadingRulesParser.INBOX_NAMES,
                             ReadingRules.TITLE_UNIT,
+                            ReadingRules.ODD_VALUES,
                             Mark.PROPERTY),
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param fromGroup the level of groups, from 1, whose names a column holds, by its name ({@code landfall.fromGroup})
  * @param fromTitle where the value of a column stands above the header, by its name ({@code landfall.fromTitle})
  * @param marks what people said about the layout ({@code landfall.marks})
+ * @param oddValues what a value of another type does where no date, key or total depends on it ({@code landfall.oddValues})
  */
 public record ReadingRules(
         Mode mode,
@@ -37,7 +38,11 @@ public record ReadingRules(
         Optional<String> titleUnit,
         Map<String, Integer> fromGroup,
         Map<String, TitleCell> fromTitle,
-        List<Mark> marks) {
+        List<Mark> marks,
+        OddValues oddValues) {
+    /** The property of {@link #oddValues()}. */
+    public static final String ODD_VALUES = "landfall.oddValues";
+
     /** The property of {@link #titleUnit()}. */
     public static final String TITLE_UNIT = "landfall.titleUnit";
 
@@ -70,6 +75,40 @@ public record ReadingRules(
         fromTitle = Map.copyOf(fromTitle);
         marks = List.copyOf(marks);
         replacements = List.copyOf(replacements);
+    }
+
+    /** With only the rules of release 1.2. */
+    public ReadingRules(
+            Mode mode,
+            List<String> open,
+            Map<String, List<String>> aliases,
+            Map<String, List<String>> nullWords,
+            Map<String, Percent> percents,
+            List<String> fromSheet,
+            Optional<Unpivot> unpivot,
+            List<String> ignoredColumns,
+            List<String> inboxNames,
+            List<Replacement> replacements,
+            Optional<String> titleUnit,
+            Map<String, Integer> fromGroup,
+            Map<String, TitleCell> fromTitle,
+            List<Mark> marks) {
+        this(
+                mode,
+                open,
+                aliases,
+                nullWords,
+                percents,
+                fromSheet,
+                unpivot,
+                ignoredColumns,
+                inboxNames,
+                replacements,
+                titleUnit,
+                fromGroup,
+                fromTitle,
+                marks,
+                OddValues.REJECT);
     }
 
     /** With only the rules of release 1.1. */
@@ -125,6 +164,14 @@ public record ReadingRules(
         COMPATIBLE,
         /** Only what is declared. */
         STRICT
+    }
+
+    /** The values of {@code landfall.oddValues}. */
+    public enum OddValues {
+        /** The row is rejected. */
+        REJECT,
+        /** The cell is empty, with a note. */
+        EMPTY
     }
 
     /** What {@code 12 %} is stored as. */

@@ -3,6 +3,7 @@ package io.landfall.contract.dataset;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.dataset.ReadingRules.OddValues;
 import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.title.TitleCell;
@@ -33,6 +34,7 @@ final class ReadingRulesParser {
     private final List<String> inboxNames;
     private final Optional<String> titleUnit;
     private final List<Mark> marks;
+    private final OddValues oddValues;
     private final Map<String, List<String>> aliases = new HashMap<>();
     private final Map<String, List<String>> nullWords = new HashMap<>();
     private final Map<String, Percent> percents = new HashMap<>();
@@ -55,6 +57,10 @@ final class ReadingRulesParser {
         this.inboxNames = texts(properties.value(INBOX_NAMES));
         this.marks = MarksParser.read(document, problems, properties.value(Mark.PROPERTY), mode);
         this.titleUnit = document.text(properties.value(ReadingRules.TITLE_UNIT));
+        this.oddValues = document.choice(properties.value(ReadingRules.ODD_VALUES), OddValues.REJECT);
+        if (oddValues == OddValues.EMPTY && mode != Mode.ASK) {
+            problems.value(properties.value(ReadingRules.ODD_VALUES), "needs " + READING + ": ask");
+        }
     }
 
     /** Parses the properties of a column. */
@@ -167,7 +173,8 @@ final class ReadingRulesParser {
                 titleUnit,
                 fromGroup,
                 fromTitle,
-                marks);
+                marks,
+                oddValues);
     }
 
     private List<String> texts(JsonPointer place) {

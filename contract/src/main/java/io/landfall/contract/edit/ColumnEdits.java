@@ -3,6 +3,7 @@ package io.landfall.contract.edit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
@@ -47,6 +48,7 @@ final class ColumnEdits {
         if (edit.text().isEmpty()) {
             known.ifPresent(column -> dropped.put(edit.column(), column));
             editor.columns().removeIf(dropped::containsValue);
+            editor.removeItem(editor.root(), OpenTypes.PROPERTY, OpenTypes.topic(edit.column()));
             return;
         }
         requireFree(edit.text(), edit.column());
@@ -112,6 +114,7 @@ final class ColumnEdits {
             allowed(column, List.of());
         }
         column.put("logicalType", type);
+        editor.removeItem(editor.root(), OpenTypes.PROPERTY, OpenTypes.topic(edit.column()));
     }
 
     void format(Edit edit) {

@@ -12,8 +12,8 @@ import java.util.Optional;
  * @param decimal the decimal separator; empty if it is not known
  * @param order of the numbers in a date
  * @param format patterns of dates and times in place of the declared ones; empty if those hold
- * @param currency ISO code of the currency that amounts may name; empty if there is none
- * @param missing words for a missing value
+ * @param currency ISO code of the currency that amounts may name, or else the unit that may follow a number; empty if there is none
+ * @param missing the texts that are read as a missing value
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Spelling(
@@ -53,7 +53,17 @@ public record Spelling(
         /** Footnote marks beside a number are no part of it. */
         FOOTNOTES,
         /** Amounts name their side of an account, and debits are negative. */
-        SIDES
+        SIDES,
+        /** Marks of statistics beside a number, as in {@code 1,234E} and {@code 56 \1}, are no part of it. */
+        FLAGS,
+        /** Another sign stands before the cents, as in {@code 12=50}. */
+        CENTS,
+        /** A unit follows the number, as in {@code 5 h}. */
+        UNITS,
+        /** The time may stand before the date, and a weekday or a dot after it. */
+        RARE_TIMES,
+        /** A remark after a date is no part of it. */
+        REMARKS
     }
 
     /** A spelling that needs no decision on numbers and dates. */

@@ -94,7 +94,8 @@ public final class TemplateLayout {
                         fromTitle(contract).stream()
                                 .collect(
                                         Collectors.toMap(Column::name, column -> TitleCell.between(label(column), ""))),
-                        List.of()),
+                        List.of(),
+                        reading.oddValues()),
                 contract.senders(),
                 contract.overview());
     }

@@ -44,6 +44,8 @@ record ColumnDraft(
     enum Values {
         /** Nothing. */
         ANY,
+        /** There are none. */
+        NONE,
         /** Each is there once. */
         UNIQUE,
         /** The same, and the header calls it a key. */

@@ -6,8 +6,10 @@ import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.spelling.NumberEvidence;
 import io.landfall.engine.layout.spelling.TimeEvidence;
 import io.landfall.engine.layout.spelling.TypedEvidence;
+import io.landfall.engine.value.MissingMarks;
 import io.landfall.engine.value.NumberAffix;
 import io.landfall.engine.value.SpelledValue;
+import io.landfall.engine.value.ValuesInText;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.engine.value.WrittenTime;
@@ -18,6 +20,7 @@ import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,9 +44,6 @@ final class ColumnProfile {
     /** An O may be a mistyped zero. */
     private static final Pattern LETTERED = Pattern.compile("\\d*[A-NP-Z]{1,3}\\d+");
 
-    /** Statistics mark numbers as provisional, estimated and the like. */
-    private static final Pattern FLAGGED = Pattern.compile("-?\\d[\\d.,]*+ ?[bdeprsu*†]{1,3}");
-
     /** What values can be; one value may be several. */
     enum Sign {
         VALUE,
@@ -65,7 +65,8 @@ final class ColumnProfile {
         ADDRESS,
         DOTTED,
         UNEVEN,
-        TRAILING_ZERO
+        TRAILING_ZERO,
+        REMARKED
     }
 
     String header;
@@ -110,9 +111,11 @@ final class ColumnProfile {
     String decimal = "";
     DateOrder order = DateOrder.DMY;
 
+    private final UnusualFigures unusual = new UnusualFigures();
     private final NumberProfile withPoint = new NumberProfile();
     private final NumberProfile withComma = new NumberProfile();
     private final Map<Sign, Long> counts = new EnumMap<>(Sign.class);
+    private final Set<String> confirmedWords = new HashSet<>();
     private final Set<Long> keys = new HashSet<>();
     private final Set<Integer> shapes = new HashSet<>();
     private final int examined;
@@ -177,6 +180,32 @@ final class ColumnProfile {
         if (number.isEmpty()) {
             addWord(text);
         }
+        if (number.isEmpty() && time.isEmpty() && !missingWords.contains(text)) {
+            unusual.add(text);
+            count(
+                    Sign.REMARKED,
+                    Character.isDigit(text.charAt(0))
+                            && WrittenTime.beforeRemark(text).isPresent());
+        }
+    }
+
+    /** Ends the cells of one table. */
+    void settle() {
+        unusual.settle(this);
+    }
+
+    /** Counts a cell that was added as a word. */
+    void takeAsNumber(String text) {
+        addNumber(WrittenNumber.amongFigures(text).orElseThrow(), text, false);
+        counts.merge(Sign.BOUND, ValuesInText.isQualified(text) ? -1L : 0L, Long::sum);
+        counts.merge(Sign.FIRST_WORD, firstWord.equals(text) ? -1L : 0L, Long::sum);
+    }
+
+    /** The same for so many cells with a word. */
+    void takeAsMissing(String word, long cells) {
+        missingWords.add(word);
+        counts.merge(Sign.MISSING_WORD, cells, Long::sum);
+        counts.merge(Sign.FIRST_WORD, firstWord.equals(word) ? -cells : 0L, Long::sum);
     }
 
     /** Equal for values that differ only in digits, unless the first is a zero. */
@@ -198,10 +227,10 @@ final class ColumnProfile {
         BigDecimal value = number.value(".").orElseThrow();
         withPoint.add(value);
         withComma.add(number.isAmbiguous() ? number.value(",").orElseThrow() : value);
-        if (!number.symbol().isEmpty()) {
+        if (!number.symbol().isEmpty() && number.affix() != NumberAffix.UNIT) {
             symbols.add(number.symbol());
         }
-        if (number.affix() == NumberAffix.FOOTNOTE) {
+        if (number.affix() == NumberAffix.FOOTNOTE || number.affix() == NumberAffix.FLAG) {
             count(Sign.DIGITS, value.scale() == 0);
             return;
         }
@@ -254,7 +283,7 @@ final class ColumnProfile {
         count(
                 Sign.LETTERED,
                 lengths.get(text.length()) && LETTERED.matcher(text).matches());
-        count(Sign.BOUND, CellKind.isBound(text) || FLAGGED.matcher(text).matches());
+        count(Sign.BOUND, CellKind.isBound(text) || ValuesInText.isQualified(text));
         if (Vocabulary.isMissing(text) && (missingWords.size() < MAX_MISSING_WORDS || missingWords.contains(text))) {
             missingWords.add(text);
             count(Sign.MISSING_WORD, true);
@@ -265,8 +294,15 @@ final class ColumnProfile {
     }
 
     void takeFirstWordAsMissing() {
-        missingWords.add(firstWord);
-        counts.merge(Sign.MISSING_WORD, count(Sign.FIRST_WORD), Long::sum);
+        confirmedWords.add(firstWord);
+        takeAsMissing(firstWord, count(Sign.FIRST_WORD));
+    }
+
+    /** The words for a missing value that the contract declares. Marks are left to each file, whose notes then name them. */
+    List<String> nullWords() {
+        return missingWords.stream()
+                .filter(word -> confirmedWords.contains(word) || !MissingMarks.isNotable(word))
+                .toList();
     }
 
     private void count(Sign sign, boolean holds) {
@@ -284,6 +320,7 @@ final class ColumnProfile {
         later.counts.forEach((sign, count) -> counts.merge(sign, count, Long::sum));
         sizes().add(later.sizes());
         missingWords.addAll(later.missingWords);
+        confirmedWords.addAll(later.confirmedWords);
         words.addAll(later.words);
         symbols.addAll(later.symbols);
         numbers.addCurrencies(later.numbers);

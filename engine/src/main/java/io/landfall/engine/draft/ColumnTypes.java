@@ -19,6 +19,8 @@ final class ColumnTypes {
     private static final int FEW = 10;
     private static final int DECIMAL_DIGITS = 18;
     private static final int MIN_CODE_LENGTH = 5;
+    private static final int FIRST_YEAR = 1700;
+    private static final int LAST_YEAR = 2100;
     private static final int LONGEST_SHOWN = 40;
 
     /** Milliseconds since 1970 from 2001 to 2039. */
@@ -34,13 +36,14 @@ final class ColumnTypes {
     /** What the values are, before their spelling is decided. */
     static CellKind kind(ColumnProfile column) {
         long values = column.count(Sign.VALUE) - column.count(Sign.MISSING_WORD);
-        long enough = values - values / FEW;
+        long enough = mostOf(values);
         if (values == 0) {
             return CellKind.EMPTY;
         }
         boolean isTimeHeader = Vocabulary.occursIn(Meaning.TIME, column.header);
         long written = column.count(Sign.DATE) + column.count(Sign.TIMESTAMP);
-        long dates = written + (isTimeHeader || 2 * written >= values ? column.cells.serials() : 0);
+        long remarked = column.count(Sign.REMARKED) < written ? column.count(Sign.REMARKED) : 0;
+        long dates = written + remarked + (isTimeHeader || 2 * written >= values ? column.cells.serials() : 0);
         boolean isItemNumber = column.count(Sign.DOTTED) > 0
                 && (column.count(Sign.UNEVEN) > 0
                         || Vocabulary.occursIn(Meaning.ITEM, column.header)
@@ -57,6 +60,11 @@ final class ColumnTypes {
                         && !isCode(column, values)
                 ? CellKind.NUMBER
                 : CellKind.TEXT;
+    }
+
+    /** So many of its values must have the type of a column. */
+    static long mostOf(long values) {
+        return values - values / FEW;
     }
 
     static boolean isCode(ColumnProfile column, long values) {
@@ -123,7 +131,8 @@ final class ColumnTypes {
                     uniqueness(column));
         }
         return switch (kind(column)) {
-            case EMPTY -> new Decision(DeclaredType.of("string"), "no value in this file", Values.ANY);
+            case EMPTY ->
+                new Decision(DeclaredType.of("string"), "no value yet; the first ones give it a type", Values.NONE);
             case NUMBER -> number(column, typed);
             case TIME ->
                 new Decision(
@@ -155,7 +164,10 @@ final class ColumnTypes {
         // Amounts that were computed in binary, as those of typed formats may be, fit no fixed scale.
         boolean isAmount = isMoney(column) && !isKey(column) && !typed && !isFraction && sizes.scale <= 6;
         boolean isExact = isAmount || !sizes.fitsDouble || sizes.integerDigits > NumberProfile.DOUBLE_DIGITS - 3;
-        DeclaredType type = DeclaredType.of(sizes.hasFractions || isPercent || !fitsDecimal ? "number" : "integer");
+        // Programs that know only doubles write 1990.0.
+        boolean areYears = sizes.areWhole && sizes.least >= FIRST_YEAR && sizes.most <= LAST_YEAR && !isExact;
+        DeclaredType type =
+                DeclaredType.of((sizes.hasFractions && !areYears) || isPercent || !fitsDecimal ? "number" : "integer");
         if (isExact && fitsDecimal && (sizes.hasFractions || isAmount)) {
             type = new DeclaredType(
                     "number",

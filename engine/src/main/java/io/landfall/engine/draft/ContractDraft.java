@@ -7,6 +7,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
+import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.json.Json;
@@ -129,6 +130,10 @@ public record ContractDraft(
             contract.reading().fromTitle().keySet().forEach(column -> edits.add(Edit.of(column, Attribute.HEADER, "")));
             Edits.apply(edits, editor);
             editor.removeProperty(editor.root(), ReadingRules.TITLE_UNIT);
+            editor.removeProperty(editor.root(), ReadingRules.ODD_VALUES);
+            contract.reading().open().stream()
+                    .filter(OpenTypes::isTopic)
+                    .forEach(topic -> editor.removeItem(editor.root(), OpenTypes.PROPERTY, topic));
             editor.root()
                     .withArray("/schema/0/properties")
                     .removeIf(column ->

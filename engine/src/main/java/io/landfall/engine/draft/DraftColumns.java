@@ -173,6 +173,7 @@ final class DraftColumns {
                     isUnclear ? position : 0,
                     Stream.concat(
                                     Stream.of(
+                                            type.equals("string") ? "" : column.numbers.unit(),
                                             column.unit,
                                             Heading.of(header).unit().strip()),
                                     column.numbers.currencies().stream().filter(any -> !type.equals("string")))
@@ -183,7 +184,7 @@ final class DraftColumns {
                     isKey || (isFilled && isTime),
                     decision.remark(),
                     isKey ? Values.KEY : decision.values(),
-                    type.equals("string") ? List.of() : List.copyOf(column.missingWords),
+                    type.equals("string") ? List.of() : column.nullWords(),
                     isUnclear
                             ? List.of()
                             : Stream.concat(

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.text.UntrustedText;
@@ -18,11 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes a drafted contract as a document for people. */
 final class DraftWriter {
 
     private static final int LONGEST_REMARK = 100;
+    private static final int MAX_UNTYPED = 1_000;
     private static final Pattern PLAIN = Pattern.compile("\\p{L}[\\p{L}\\p{N} _./%²³°·-]*");
     private static final Pattern RESERVED = Pattern.compile("(?i)true|false|null|yes|no|on|off|y|n");
 
@@ -94,7 +97,7 @@ final class DraftWriter {
         for (int field : table.format().hasSheets() ? List.<Integer>of() : leftOut) {
             line("      # Field " + field + " has neither a name nor a value, and is left out.");
         }
-        List<String> properties = properties();
+        List<String> properties = properties(columns);
         properties.addAll(unpivot(columns));
         properties.addAll(recording.map(DraftWriter::reportOfRuns).orElseGet(() -> report(columns)));
         properties.add("  - property: landfall.publish");
@@ -221,16 +224,27 @@ final class DraftWriter {
         }
     }
 
-    private List<String> properties() {
+    private List<String> properties(List<ColumnDraft> columns) {
         List<String> properties = new ArrayList<>();
         properties.add("  - property: landfall.reading");
         properties.add("    value: ask");
         properties.add("  - property: landfall.series  # additions, overlapping, cumulative or snapshots");
         properties.add("    value: additions");
-        if (!open.isEmpty()) {
+        properties.add("  - property: " + ReadingRules.ODD_VALUES
+                + "  # in a column that is no date, key or total; or reject");
+        properties.add("    value: empty");
+        List<String> topics = Stream.concat(
+                        open.stream(),
+                        columns.stream()
+                                .filter(column -> column.values() == Values.NONE
+                                        && column.type().logicalType().equals("string"))
+                                .limit(MAX_UNTYPED)
+                                .map(column -> quoted(OpenTypes.topic(column.name()))))
+                .toList();
+        if (!topics.isEmpty()) {
             properties.add(
                     "  - property: landfall.open  # only assumed here; a file that does not show these itself waits for an answer");
-            properties.add("    value: " + open);
+            properties.add("    value: " + topics);
         }
         properties.add("  - property: landfall.filePattern");
         properties.add("    value: " + list(patterns()));

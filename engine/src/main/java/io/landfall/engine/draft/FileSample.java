@@ -246,6 +246,7 @@ final class FileSample {
         boolean typesNumbers = profiles.stream()
                 .anyMatch(column -> column.cells.has(CellType.NUMBER) || column.cells.has(CellType.DATE));
         for (ColumnProfile column : profiles) {
+            column.settle();
             column.isQuoted = opened.quoted().contains(column.header);
             column.isCut = !opened.end().isWhole();
             column.isHeldAsText = column.cells.isAll(CellType.TEXT)

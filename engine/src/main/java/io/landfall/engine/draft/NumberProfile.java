@@ -13,6 +13,7 @@ final class NumberProfile {
     int integerDigits;
     int scale;
     boolean hasFractions;
+    boolean areWhole = true;
     boolean fitsDouble = true;
     double least = Double.POSITIVE_INFINITY;
     double most = Double.NEGATIVE_INFINITY;
@@ -22,6 +23,7 @@ final class NumberProfile {
         integerDigits = Math.max(integerDigits, value.precision() - value.scale());
         scale = Math.max(scale, value.scale());
         hasFractions |= value.scale() != 0;
+        areWhole &= rounded == Math.rint(rounded);
         least = Math.min(least, rounded);
         most = Math.max(most, rounded);
         if (fitsDouble && value.precision() > DOUBLE_DIGITS) {
@@ -39,6 +41,7 @@ final class NumberProfile {
         integerDigits = Math.max(integerDigits, other.integerDigits);
         scale = Math.max(scale, other.scale);
         hasFractions |= other.hasFractions;
+        areWhole &= other.areWhole;
         fitsDouble &= other.fitsDouble;
         least = Math.min(least, other.least);
         most = Math.max(most, other.most);

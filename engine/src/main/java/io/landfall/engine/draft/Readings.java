@@ -38,7 +38,7 @@ final class Readings {
         CellType type = row.type(column.field);
         return (type == CellType.NUMBER || type == CellType.PERCENT
                         ? Optional.of(new WrittenNumber(text, text, ""))
-                        : WrittenNumber.of(text))
+                        : WrittenNumber.amongFigures(text))
                 .flatMap(number -> number.value(column.decimal.isEmpty() ? "." : column.decimal))
                 .map(BigDecimal::doubleValue)
                 .orElse(Double.NaN);

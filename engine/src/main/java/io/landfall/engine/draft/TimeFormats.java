@@ -40,7 +40,7 @@ final class TimeFormats {
                                     && date.day(column.order, WrittenTime.ANY_FIRST_YEAR)
                                             .isPresent())
                             .isPresent()
-                    && isDate;
+                    && (isDate || time.isRare());
             if (time.date().isEmpty() == isClock
                     && time.clockPattern().isEmpty() == isDate
                     && time.offset().isPresent() == hasOffset

@@ -13,26 +13,17 @@ final class WordForNumber {
 
     private static final Pattern WORD = Pattern.compile("\\p{L}[\\p{L} ./-]{0,39}");
 
-    /** In a fixed form it marks a cell that is not to be filled in. */
-    private static final Pattern CROSS = Pattern.compile("[xXхХ×]");
-
     private WordForNumber() {}
 
     /** Makes each confirmed word a missing value of its columns. */
     static void settle(List<FileSample> files, Questions questions) {
         Map<String, Boolean> answers = new HashMap<>();
-        boolean isForm = files.get(0).found().form().isPresent();
         for (ColumnProfile column : files.stream()
                 .flatMap(file -> file.tables().stream())
                 .flatMap(table -> table.columns().stream())
                 .toList()) {
             long others = column.count(Sign.VALUE) - column.count(Sign.NUMBER) - column.count(Sign.MISSING_WORD);
-            if (isForm
-                    && others == column.count(Sign.FIRST_WORD)
-                    && column.count(Sign.NUMBER) > 0
-                    && CROSS.matcher(column.firstWord).matches()) {
-                column.takeFirstWordAsMissing();
-            } else if (others > 1
+            if (others > 1
                     && others == column.count(Sign.FIRST_WORD)
                     && others <= column.count(Sign.NUMBER)
                     && WORD.matcher(column.firstWord).matches()

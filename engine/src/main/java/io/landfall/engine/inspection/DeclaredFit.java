@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect.HeaderLayout;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
@@ -75,7 +76,7 @@ final class DeclaredFit {
             Predicate<LayoutProof> postponed)
             throws IOException {
         Optional<Table> table = declared.entries().size() > 1
-                        || !contract.reading().open().isEmpty()
+                        || !contract.reading().open().stream().allMatch(OpenTypes::isTopic)
                         || !contract.reading().fromTitle().isEmpty()
                         || contract.overview().summaries().form().isPresent()
                         || TimeScale.isUnstated(contract)

@@ -5,13 +5,18 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.CodeQuestion;
+import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.layout.row.CutValue;
+import io.landfall.engine.layout.secondlook.UnreadValues;
 import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.engine.value.MissingMarks;
+import io.landfall.engine.value.SideColumns;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TotalLabel;
+import io.landfall.engine.value.ValuesInText;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.engine.value.WrittenNumber;
@@ -36,6 +41,7 @@ import java.util.stream.IntStream;
 public final class RowScreen {
     private static final int EDGE = 3;
     private static final int EDGE_BITS = 14;
+    private static final int FIRST_ROWS = 12;
     private static final int LAST_ROWS = 50;
     private static final int MAX_SHOWN = 200;
     private static final boolean[] SIGNS = new boolean[1 << Byte.SIZE];
@@ -51,7 +57,11 @@ public final class RowScreen {
     private final char delimiter;
     private final boolean asks;
     private final boolean isLenient;
+    private final boolean keepsRows;
+    private final Set<String> sideColumns;
     private final Set<String> mayHaveWords;
+    private final int[] untyped;
+    private final int[] mayHideValues;
     private final int[] texts;
     private final int[] identifying;
 
@@ -82,6 +92,14 @@ public final class RowScreen {
                 .toArray();
         this.texts = IntStream.of(identifying)
                 .filter(index -> columns.get(index).type() instanceof ColumnType.Text)
+                .toArray();
+        this.keepsRows = OpenTypes.keepsRows(contract);
+        this.sideColumns = SideColumns.of(contract);
+        this.untyped = IntStream.of(texts)
+                .filter(index -> OpenTypes.hasNoType(contract, columns.get(index)))
+                .toArray();
+        this.mayHideValues = IntStream.of(texts)
+                .filter(index -> keepsRows && UnreadValues.mayHideValues(contract, columns.get(index)))
                 .toArray();
         columns.forEach(column -> byName.put(column.name(), column));
         this.mayBeOdd = IntStream.of(texts)
@@ -135,6 +153,8 @@ public final class RowScreen {
         }
         return !hasJoinedRows(batch)
                 && !mayBeCut(batch)
+                && firstOfUntyped(batch, typed) < 0
+                && !hidesValues(batch, typed)
                 && firstSparse(batch, typed) < 0
                 && firstOddText(batch, typed, false, all(typed)) < 0;
     }
@@ -148,6 +168,7 @@ public final class RowScreen {
         }
         // Where a row has several identifying cells, a total lacks some.
         int row = firstOddText(batch, typed, true, identifying.length <= 2 ? all(typed) : incomplete(typed));
+        row = row < 0 ? firstOfUntyped(batch, typed) : row;
         return row < 0
                 ? Optional.empty()
                 : Optional.of(new Findings.Doubt(
@@ -157,6 +178,38 @@ public final class RowScreen {
                                 batch.recordStart(row),
                                 Math.min(MAX_SHOWN, batch.recordLength(row)),
                                 charset)));
+    }
+
+    /** The first stored row with a value in a column that has no type yet. */
+    private int firstOfUntyped(SliceBatch batch, TypedBatch typed) {
+        for (int column : untyped) {
+            boolean[] missing = typed.column(column).missing();
+            for (int n = 0; n < typed.selected(); n++) {
+                int row = typed.selectedRow(n);
+                if (!missing[row] && !Vocabulary.isMissing(text(batch, typed, column, row))) {
+                    return row;
+                }
+            }
+        }
+        return -1;
+    }
+
+    /** Whether the first rows of a file have figures or dates in a column of text. */
+    private boolean hidesValues(SliceBatch batch, TypedBatch typed) {
+        return batch.firstRow() == 1
+                && IntStream.of(mayHideValues)
+                        .anyMatch(column -> ValuesInText.in(
+                                        columns.get(column).source(),
+                                        IntStream.range(0, Math.min(FIRST_ROWS, typed.selected()))
+                                                .mapToObj(n -> text(batch, typed, column, typed.selectedRow(n)))
+                                                .toList())
+                                .isPresent());
+    }
+
+    private String text(SliceBatch batch, TypedBatch typed, int column, int row) {
+        return typed.column(column).isMissing(row)
+                ? ""
+                : Row.trimmed(new String(batch.data(), batch.start(column, row), batch.length(column, row), charset));
     }
 
     /** The search asks about words among whole numbers, but not about mistyped numbers. */
@@ -210,12 +263,24 @@ public final class RowScreen {
         if (text.isEmpty() || (asks && !column.required() && Vocabulary.isMissing(text))) {
             return true;
         }
+        if (keepsRows
+                && !MissingMarks.isError(text)
+                && (sideColumns.contains(column.name()) || isReadAsDrafted(column, text))) {
+            return true;
+        }
         if (column.type() instanceof ColumnType.Bool) {
             return Vocabulary.is(Meaning.YES, text) || Vocabulary.is(Meaning.NO, text);
         }
         return SpelledValue.isNumber(column.type())
                 ? (isLenient ? WrittenNumber.of(text) : WrittenNumber.plain(text)).isPresent()
                 : WrittenTime.of(text).isPresent() || SpelledValue.isSerial(text);
+    }
+
+    private static boolean isReadAsDrafted(Column column, String text) {
+        return SpelledValue.isNumber(column.type())
+                ? MissingMarks.isNotable(text)
+                        || WrittenNumber.amongFigures(text).isPresent()
+                : WrittenTime.beforeRemark(text).isPresent();
     }
 
     private boolean isRemark(RejectedRow row) {

@@ -54,9 +54,13 @@ public record SpelledValue(ColumnType type, Spelling spelling) {
 
     /** A number. */
     public Optional<BigDecimal> number(String text) {
-        return WrittenNumber.of(text).flatMap(number -> {
+        return WrittenNumber.amongFigures(text).flatMap(number -> {
             if (!number.affix().isReadBy(spelling.traits())) {
                 return Optional.empty();
+            }
+            if (number.affix() == NumberAffix.UNIT) {
+                return number.value(spelling.decimal())
+                        .filter(any -> CellUnits.areSame(number.symbol(), spelling.currency()));
             }
             if (number.isPercent() && spelling.traits().contains(Trait.PERCENT_FRACTION)) {
                 return number.value(spelling.decimal()).map(points -> points.movePointLeft(2));
@@ -90,6 +94,9 @@ public record SpelledValue(ColumnType type, Spelling spelling) {
             return fromLocal(millis * 1_000, Optional.empty());
         }
         return WrittenTime.of(text)
+                .filter(time -> !time.isRare() || spelling.traits().contains(Trait.RARE_TIMES))
+                .or(() -> WrittenTime.beforeRemark(text)
+                        .filter(any -> spelling.traits().contains(Trait.REMARKS)))
                 .flatMap(time -> type instanceof ColumnType.Time
                         ? Optional.of(time.micros())
                                 .filter(micros -> time.date().isEmpty() && micros < WrittenTime.DAY)

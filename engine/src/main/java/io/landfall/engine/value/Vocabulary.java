@@ -25,6 +25,7 @@ public final class Vocabulary {
     private static final Map<String, String> CURRENCIES = synonyms("currencies");
     private static final Map<String, String> SCALES = synonyms("scales");
     private static final Map<String, String> MEASURES = synonyms("measures");
+    private static final Map<String, String> UNITS_IN_CELLS = synonyms("units-in-cells");
     private static final int MAX_WORD_LENGTH = 20;
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{Sc}№]+|(?<=\\p{Ll})(?=\\p{Lu})");
     private static final Pattern BETWEEN_UNITS = Pattern.compile("[\\s/*·.^²³\\d()\\[\\]-]+");
@@ -220,6 +221,11 @@ public final class Vocabulary {
     /** The English name of a scale, such as {@code thousand}; empty if the word is none. */
     public static String scale(String word) {
         return SCALES.getOrDefault(lower(word), "");
+    }
+
+    /** The usual spelling of a unit that follows a number, such as {@code h} for {@code hours}; empty if the word is not listed. */
+    static String unitInCells(String word) {
+        return UNITS_IN_CELLS.getOrDefault(lower(word), MEASURES.getOrDefault(lower(word), ""));
     }
 
     /** The sign of a measure or the code of a currency; empty if the word is none. */

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param withPoint its value if the decimal separator is a point
  * @param withComma its value if the decimal separator is a comma
- * @param symbol the currency or percent sign as written; empty if there is none
+ * @param symbol the currency, unit or percent sign as written; empty if there is none
  */
 public record WrittenNumber(String withPoint, String withComma, String symbol, NumberAffix affix) {
     private static final int MAX_LENGTH = 64;
@@ -29,6 +29,12 @@ public record WrittenNumber(String withPoint, String withComma, String symbol, N
     public static Optional<WrittenNumber> of(String text) {
         Optional<WrittenNumber> plain = plain(text);
         return plain.isPresent() ? plain : NumberAffix.number(text);
+    }
+
+    /** The same in a column of figures, where {@code 1,234E}, {@code 12-50} and {@code 5 h} may be numbers too. */
+    public static Optional<WrittenNumber> amongFigures(String text) {
+        Optional<WrittenNumber> number = of(text);
+        return number.isPresent() ? number : NumberAffix.amongFigures(text);
     }
 
     /** The same, unless it has an affix. */

@@ -13,14 +13,17 @@ import java.util.regex.Pattern;
  *
  * @param micros since midnight, up to a whole day for 24:00; smaller fractions are truncated
  * @param clockPattern the pattern of what follows the date; empty if there is no time
+ * @param isRare whether it had to be rewritten first, so that its pattern does not read it. Processing reads it only where the layout says so
  */
-public record WrittenTime(Optional<WrittenDate> date, long micros, Optional<ZoneOffset> offset, String clockPattern) {
+public record WrittenTime(
+        Optional<WrittenDate> date, long micros, Optional<ZoneOffset> offset, String clockPattern, boolean isRare) {
     /** Microseconds in a day. */
     public static final long DAY = 86_400_000_000L;
 
     /** For comparisons in which the century does not matter. */
     public static final int ANY_FIRST_YEAR = 1970;
 
+    private static final int MIN_RARE_LENGTH = 9;
     private static final int MAX_LENGTH = 64;
     private static final int MAX_OFFSET_HOURS = 14;
     private static final Pattern WEEKDAY = Pattern.compile("(\\p{L}{2,11})\\.?,? ");
@@ -32,6 +35,22 @@ public record WrittenTime(Optional<WrittenDate> date, long micros, Optional<Zone
 
     /** Reads a text without spaces around it. A date must exist in some order. */
     public static Optional<WrittenTime> of(String written) {
+        Optional<WrittenTime> usual = usual(written);
+        return usual.isPresent()
+                        || written.length() < MIN_RARE_LENGTH
+                        || written.length() > MAX_LENGTH
+                        || !hasDigits(written)
+                ? usual
+                : RareTimes.of(written)
+                        .map(time -> new WrittenTime(time.date, time.micros, time.offset, time.clockPattern, true));
+    }
+
+    /** The date at the start of a text that goes on with a remark. */
+    public static Optional<WrittenTime> beforeRemark(String text) {
+        return text.isEmpty() ? Optional.empty() : RareTimes.beforeRemark(text);
+    }
+
+    static Optional<WrittenTime> usual(String written) {
         if (written.length() < 4 || written.length() > MAX_LENGTH || !hasDigits(written)) {
             return Optional.empty();
         }
@@ -46,7 +65,7 @@ public record WrittenTime(Optional<WrittenDate> date, long micros, Optional<Zone
             end = word.lookingAt() ? word.end() : end;
         }
         if (end == text.length()) {
-            return Optional.of(new WrittenTime(date, 0, Optional.empty(), ""));
+            return Optional.of(new WrittenTime(date, 0, Optional.empty(), "", false));
         }
         Matcher clock = CLOCK.matcher(text).region(end, text.length());
         if (!clock.matches()) {
@@ -103,7 +122,8 @@ public record WrittenTime(Optional<WrittenDate> date, long micros, Optional<Zone
                 date,
                 micros,
                 clock.group("zone") == null ? Optional.empty() : Optional.of(ZoneOffset.ofHoursMinutes(hours, minutes)),
-                clockPattern(clock)));
+                clockPattern(clock),
+                false));
     }
 
     private static String clockPattern(Matcher clock) {

@@ -11,7 +11,7 @@ import io.landfall.contract.dataset.DateLanguage;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.PublishRules;
-import io.landfall.engine.trial.ContractTrial;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.UnreadableFileException;
@@ -106,10 +106,9 @@ class ContractDraftTest {
         assertThat(draft.contract().columns().get(0).type()).isEqualTo(new ColumnType.Time("HH:mm:ss,SSS"));
         assertThat(draft.yaml()).contains("Field 202 has neither", "Field 203 has");
         assertThat(draft.trial().rows()).isEqualTo(300);
-        assertThat(draft.trial().violations())
-                .extracting(ContractTrial.Violation::first)
-                .extracting("line", "column", "value")
-                .containsExactly(tuple(155L, "kanal_7", "обрыв"));
+        assertThat(draft.trial().rejected()).isZero();
+        assertThat(Message.inEnglish(draft.trial().notes()))
+                .anyMatch(note -> note.contains("'Канал 7 (бар)'") && note.endsWith("'обрыв'"));
     }
 
     @Test

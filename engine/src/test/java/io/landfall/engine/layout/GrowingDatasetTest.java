@@ -212,7 +212,7 @@ class GrowingDatasetTest {
     }
 
     @Test
-    void rejectsNumbersInWordsSoThatTheyCanBeCorrected() throws IOException {
+    void numbersInWordsAreNoCodesAndAreRejectedOrNamed() throws IOException {
         String plain = "2025-03-01,North,3,10.50,2\n".repeat(20);
         String text = "Day,Shop,Pieces,Amount,floor\n" + plain + "2025-03-02,South,4,7.25,two\n".repeat(3) + plain;
         DatasetContract declared = series(Sales.COLUMNS + ", {name: floor, logicalType: integer}");
@@ -220,7 +220,8 @@ class GrowingDatasetTest {
                 Reading.draft(Reading.file("floors.csv", Reading.utf8(text))).contract();
 
         assertThat(Reading.of(declared, text).rejected()).isEqualTo(3);
-        assertThat(Reading.of(drafted, text).rejected()).isEqualTo(3);
+        assertThat(Reading.of(drafted, text).rejected()).isZero();
+        assertThat(Reading.of(drafted, text).notes()).anyMatch(note -> note.endsWith("the rows are stored: 'two'"));
     }
 
     @Test

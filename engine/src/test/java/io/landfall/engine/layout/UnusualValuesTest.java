@@ -151,7 +151,7 @@ class UnusualValuesTest {
             value = {
                 "text#refuse#field;content/payer;Ash/day;03.05.2025/paid;10,50/for;rent/payer;Elm/day;04.05.2025/paid;7,25/for;tea",
                 "rejects#keep#item,cost/a,1/b,2,50/c,3/d,4,75/e,5/f,6,10/g,7/h,9/i,11",
-                "spelling#keep#item,pieces,price/a,1,4.50 gld/b,7,3.10 gld/c,2,8.00 gld",
+                "spelling#keep#item,pieces,price/a,1,gld 4.50/b,7,gld 3.10/c,2,gld 8.00",
                 "spelling#keep#item,pieces,amount/a,1,4.50/b,7,3.10 CR/c,2,8.00",
                 "names#keep#fund,value/Bonds,410.25/Cash,977.13/Income,88.41/Growth,203.77/Max,561.06",
                 "names#keep#fund,value/Bonds,410.25/Cash,977.13/Income,88.41//Growth,203.77",

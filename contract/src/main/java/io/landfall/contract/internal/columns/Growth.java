@@ -6,7 +6,7 @@ import io.landfall.contract.message.Message;
  * A change that a contract needs to hold all values of a file, and that changes no stored value.
  *
  * @param subject the header of a new column, or else the name of a column
- * @param value a type as an edit names it, or a format
+ * @param value a type as an edit names it, or a format; empty for a new column that has no type yet
  * @param note what people read about the file after the change
  */
 public record Growth(Kind kind, String subject, String value, Message note) {

@@ -35,7 +35,8 @@ final class HarmlessSettings {
             of(FileRules.class, "unexpected minRows maxRows rejected empty unusual"),
             of(
                     ReadingRules.class,
-                    "open aliases nullWords percents unpivot ignoredColumns inboxNames replacements titleUnit fromTitle marks"),
+                    "open aliases nullWords percents unpivot ignoredColumns inboxNames replacements titleUnit fromTitle marks"
+                            + " oddValues"),
             of(Senders.class, "all"),
             of(OverviewColumns.class, "time sums category"),
             of(Summaries.class, "first last means per"),

@@ -41,10 +41,17 @@ public enum CellKind {
         return type.isNumber() ? NUMBER : type.isTime() ? TIME : of(row.text(field));
     }
 
-    /** Judges a cell in a column of figures, where marks such as {@code x} and {@code F} are missing values too. */
+    /** Judges a cell in a column of figures, where {@code x} and {@code F} are missing values, and {@code 5 h} and {@code 1,234E} numbers. */
     public static CellKind amongFigures(Row row, int field) {
         CellKind kind = of(row, field);
-        return kind == TEXT && MissingMarks.isAmongFigures(row.text(field)) ? EMPTY : kind;
+        if (kind != TEXT) {
+            return kind;
+        }
+        if (MissingMarks.isAmongFigures(row.text(field))) {
+            return EMPTY;
+        }
+        // Alone in its line, "5 records" is a remark.
+        return WrittenNumber.amongFigures(row.text(field)).isPresent() && row.filled() > 1 ? NUMBER : TEXT;
     }
 
     /** What the values of a type look like. */

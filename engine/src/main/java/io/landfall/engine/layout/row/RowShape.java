@@ -109,7 +109,9 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, int used
         int bad = 0;
         for (int field = 0; field < Math.min(width(), row.size()); field++) {
             CellKind wanted = kinds.get(field);
-            CellKind kind = wanted.isTyped() ? CellKind.of(row, field) : CellKind.EMPTY;
+            CellKind kind = wanted == CellKind.NUMBER
+                    ? CellKind.amongFigures(row, field)
+                    : wanted.isTyped() ? CellKind.of(row, field) : CellKind.EMPTY;
             if (kind != CellKind.EMPTY) {
                 boolean fits = kind == wanted
                         || (wanted == CellKind.TIME

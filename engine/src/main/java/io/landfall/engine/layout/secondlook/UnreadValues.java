@@ -1,14 +1,20 @@
 package io.landfall.engine.layout.secondlook;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.OpenTypes;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.question.ValueQuestions;
+import io.landfall.engine.value.ValuesInText;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import java.io.IOException;
@@ -21,8 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds signs that a draft has not understood its own file. They stay in {@code landfall.open}, and only then are files examined for
- * them: a contract that a person has confirmed may well have only texts, or reject many rows.
+ * Finds values that a contract does not read. A column of figures or dates that is text is named in each file. A file asks about a sign only
+ * if its draft left that in {@code landfall.open}: a contract that a person has confirmed may well have only texts, or reject many rows.
  *
  * @param kinds of each field; EMPTY for those that are not to be examined
  * @param isDeclared whether the contract reads a text in a field, such as a word for a missing number
@@ -39,9 +45,6 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
     private static final Pattern AMOUNT = Pattern.compile("(?<![\\d.,])\\d{1,9}(?:[., ]\\d{3})*[.,]\\d\\d(?![.,]?\\d)");
     private static final Pattern DATE = Pattern.compile("\\b\\d{1,4}([-./])\\d\\d\\1\\d{2,4}\\b");
     private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,3}");
-    private static final Pattern MONEY = Pattern.compile("\\D{0,5}" + AMOUNT.pattern() + "\\D{0,5}");
-    private static final Pattern TIME =
-            Pattern.compile("(?=.*(?:19|20)\\d\\d)(?!.*\\d{4}.*\\d{4})(?:\\d{1,4}\\D{1,2}){2,6}\\d{1,4}\\D?");
 
     /**
      * A sign.
@@ -50,29 +53,65 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
      */
     public record Sign(String subject, Message text, boolean isUsable) {}
 
-    /** Asks about the rows of a file, if its contract has left that open. */
+    /** Reports on the rows of a file, and asks about them if its contract has left that open. */
     public static void check(Grid rows, Frame frame, int[] columnOfField, Terms terms) throws IOException {
-        if (!terms.contract().reading().open().contains(TOPIC)) {
+        DatasetContract contract = terms.contract();
+        boolean isOpen = contract.reading().open().contains(TOPIC);
+        if (!isOpen && !DoubtPolicy.of(contract).grows()) {
             return;
         }
-        List<Column> columns = terms.contract().columns();
+        List<Column> columns = contract.columns();
         List<Predicate<String>> declared =
                 columns.stream().map(terms.declared()).toList();
         List<CellKind> kinds = IntStream.of(columnOfField)
-                .mapToObj(column -> column < 0
-                        ? CellKind.EMPTY
-                        : CellKind.of(columns.get(column).type()))
+                .mapToObj(column ->
+                        column < 0 || (isText(columns.get(column)) && !mayHideValues(contract, columns.get(column)))
+                                ? CellKind.EMPTY
+                                : CellKind.of(columns.get(column).type()))
                 .toList();
-        Optional<Sign> found = new UnreadValues(
-                        frame.names(),
-                        kinds,
-                        (field, text) -> declared.get(columnOfField[field]).test(text))
-                .among(rows.first(MAX_ROWS, Integer.MAX_VALUE));
+        List<Row> first = rows.first(MAX_ROWS, Integer.MAX_VALUE);
+        UnreadValues unread = new UnreadValues(
+                frame.names(),
+                kinds,
+                (field, text) -> declared.get(columnOfField[field]).test(text));
+        unread.report(first, terms);
+        Optional<Sign> found = isOpen ? unread.among(first) : Optional.empty();
         if (found.isPresent()) {
             Sign sign = found.get();
             terms.decisions()
                     .confirms(ValueQuestions.unread(frame.scope(), sign.subject(), sign.text(), sign.isUsable()));
         }
+    }
+
+    /** Whether a column is text, and its contract does not say that it has codes, or that it waits for its type. */
+    public static boolean mayHideValues(DatasetContract contract, Column column) {
+        return isText(column) && OpenTypes.mayChange(contract, column) && !OpenTypes.hasNoType(contract, column);
+    }
+
+    private static boolean isText(Column column) {
+        return CellKind.of(column.type()) == CellKind.TEXT;
+    }
+
+    /** Contracts that were drafted before the check existed get only the note. */
+    private void report(List<Row> rows, Terms terms) {
+        for (int field : texts()) {
+            valuesIn(rows, field).ifPresent(found -> {
+                Row row = rows.get(found.example());
+                Message text = Message.of("reading.kept-as-text")
+                        .with("column", Decisions.shown(names.get(field)))
+                        .with("value", Decisions.shown(row.text(field)))
+                        .with("line", row.line());
+                terms.decisions().note(text);
+                if (!found.isOnPurpose() && OpenTypes.keepsRows(terms.contract())) {
+                    terms.decisions().check(new Check(Check.Kind.NOTHING_LEFT_BEHIND, Check.State.FAILS, text));
+                }
+            });
+        }
+    }
+
+    private Optional<ValuesInText> valuesIn(List<Row> rows, int field) {
+        return ValuesInText.in(
+                names.get(field), rows.stream().map(row -> row.text(field)).toList());
     }
 
     /** The most serious sign. */
@@ -98,7 +137,8 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
                 || row.extent() > kinds.size()
                 || IntStream.range(0, kinds.size())
                         .anyMatch(field -> kinds.get(field).isTyped()
-                                && CellKind.of(row, field) == CellKind.TEXT
+                                && CellKind.amongFigures(row, field) == CellKind.TEXT
+                                && WrittenTime.beforeRemark(row.text(field)).isEmpty()
                                 && !isDeclared.test(field, row.text(field)));
     }
 
@@ -161,22 +201,15 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
 
     private Optional<Sign> spelling(List<Row> rows) {
         for (int field : texts()) {
-            boolean isMoney = Vocabulary.occursIn(Meaning.MONEY, names.get(field));
-            if (!isMoney && !Vocabulary.occursIn(Meaning.TIME, names.get(field))) {
-                continue;
-            }
-            List<Row> filled = rows.stream().filter(row -> !row.isBlank(field)).toList();
-            if (filled.size() >= MIN_ROWS
-                    && filled.stream()
-                            .map(row -> row.text(field))
-                            .allMatch(text -> text.length() <= MAX_LENGTH
-                                    && (isMoney ? MONEY : TIME).matcher(text).matches())) {
+            Optional<Row> example =
+                    valuesIn(rows, field).filter(found -> !found.isOnPurpose()).map(found -> rows.get(found.example()));
+            if (example.isPresent()) {
                 return Optional.of(new Sign(
                         "spelling",
                         Message.of("look.spelling")
                                 .with("column", Decisions.shown(names.get(field)))
-                                .with("text", Decisions.shown(filled.get(0).text(field)))
-                                .with("line", filled.get(0).line()),
+                                .with("text", Decisions.shown(example.get().text(field)))
+                                .with("line", example.get().line()),
                         true));
             }
         }

@@ -2,7 +2,16 @@ package io.landfall.engine.layout.spelling;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.OpenTypes;
+import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.recording.Recording;
+import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.value.CellUnits;
+import io.landfall.engine.value.FirstType;
+import io.landfall.engine.value.MissingMarks;
+import io.landfall.engine.value.NumberAffix;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
@@ -10,10 +19,8 @@ import io.landfall.engine.value.WrittenNumber;
 import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -21,11 +28,6 @@ import java.util.regex.Pattern;
 /** How the values of a declared column are written in one file. */
 final class ColumnEvidence {
     private static final int MAX_MISSING_WORDS = 20;
-    private static final int MAX_WORDS = 100;
-
-    /** A typing error does not come so often. */
-    private static final int MIN_RECURRING = 3;
-
     /** What a spreadsheet makes of a long code. */
     private static final Pattern ROUNDED_CODE = Pattern.compile("\\d[.,]\\d+E\\+\\d\\d");
 
@@ -36,14 +38,19 @@ final class ColumnEvidence {
     final WiderType wider = new WiderType();
     final Set<String> missing = new TreeSet<>();
 
-    private final Map<String, Integer> words = new TreeMap<>();
+    final OddCells odd = new OddCells();
+    final Optional<FirstType> firstType;
     private final Predicate<String> declared;
     private final boolean isLenient;
     private final boolean readsAffixes;
+    private final boolean keepsRows;
     private final boolean isOfTimes;
     private final boolean isExact;
     private String previous = "";
+    private Fit previousFit = Fit.NOTHING;
     private String other = "";
+    private String remarked = "";
+    private long typedCells;
     private String roundedCode = "";
     private long values;
     private long others;
@@ -52,72 +59,103 @@ final class ColumnEvidence {
     private boolean declaresOrder;
     private boolean hasClock;
 
+    /** What a cell says of its row. */
+    enum Fit {
+        NOTHING,
+        VALUE,
+        ODD
+    }
+
     /**
      * Starts without values.
      *
-     * @param declared whether a text is a value, or a missing one, as the contract declares it
      * @param isLenient whether spaces around texts and undeclared words for missing values are dropped
      */
-    ColumnEvidence(Column column, Predicate<String> declared, boolean isLenient, boolean readsAffixes) {
-        this.readsAffixes = readsAffixes;
+    ColumnEvidence(Column column, Terms terms, boolean isLenient) {
+        DatasetContract contract = terms.contract();
+        this.readsAffixes = DoubtPolicy.of(contract).grows();
+        this.keepsRows = OpenTypes.keepsRows(contract);
         this.column = column;
-        this.declared = declared;
+        this.declared = terms.declared().apply(column);
         this.isLenient = isLenient;
         this.isExact = column.type() instanceof ColumnType.Int64 || column.type() instanceof ColumnType.Decimal;
         this.isOfTimes = CellKind.of(column.type()) == CellKind.TIME;
+        this.firstType = OpenTypes.hasNoType(contract, column)
+                ? Optional.of(
+                        new FirstType(column.source(), Recording.of(contract).isPresent()))
+                : Optional.empty();
     }
 
     /** Adds a cell. One with a type of its own says nothing of how the texts among them are spelled. */
-    void add(Row row, int field) {
+    Fit add(Row row, int field) {
         CellType type = row.type(field);
         cells.add(row, field, type);
+        if (firstType.isPresent() && !type.isFaulty()) {
+            firstType.get().add(row.text(field));
+        }
         if (type.isWritten() || (type.isNumber() && isOfTimes)) {
-            add(field < row.size() ? row.cells().get(field) : "");
-        } else if (type.isNumber() && isExact && !declared.test(row.text(field))) {
+            return add(field < row.size() ? row.cells().get(field) : "");
+        }
+        if (type.isNumber() && isExact && !declared.test(row.text(field))) {
             WrittenNumber.of(row.text(field)).ifPresent(wider::addCell);
         } else if (type == CellType.TIMESTAMP && column.type() instanceof ColumnType.Date && !hasClock) {
             WrittenTime.of(row.text(field)).ifPresent(this::addClock);
         }
+        if (type.isFaulty() || column.type() instanceof ColumnType.Text) {
+            return Fit.NOTHING;
+        }
+        typedCells++;
+        return (isOfTimes ? type.isTime() : type.isNumber() || column.type() instanceof ColumnType.Bool)
+                ? Fit.VALUE
+                : Fit.ODD;
     }
 
-    private void add(String cell) {
+    private Fit add(String cell) {
         if (cell.isEmpty() || cell.equals(previous)) {
-            words.computeIfPresent(cell, (word, count) -> count + 1);
-            return;
+            return cell.isEmpty() ? Fit.NOTHING : previousFit;
         }
         previous = cell;
         values++;
         String text = SpelledValue.unwrapped(Row.trimmed(cell));
         if (column.type() instanceof ColumnType.Text) {
             addText(cell, text);
-            return;
+            return Fit.NOTHING;
         }
         boolean isDeclared = declared.test(cell);
         boolean isReadable = addTyped(text, isDeclared);
-        if (!isDeclared && (isReadable || text.isEmpty())) {
+        previousFit = isReadable ? Fit.VALUE : Fit.NOTHING;
+        if (isDeclared) {
+            return previousFit;
+        }
+        if (isReadable || text.isEmpty()) {
             addOther(text);
-        } else if (!isDeclared
-                && isLenient
-                && !column.required()
-                && Vocabulary.isMissing(text)
-                && missing.size() < MAX_MISSING_WORDS) {
+        } else if (isLenient && !column.required() && isMissing(text) && missing.size() < MAX_MISSING_WORDS) {
             missing.add(text);
-        } else if (!isDeclared && isExact && isWord(text) && (words.size() < MAX_WORDS || words.containsKey(cell))) {
-            words.merge(cell, 1, Integer::sum);
+        } else if (!MissingMarks.isError(text) && !missing.contains(text)) {
+            previousFit = Fit.ODD;
+        }
+        return previousFit;
+    }
+
+    private boolean isMissing(String text) {
+        return (keepsRows && SpelledValue.isNumber(column.type()))
+                ? MissingMarks.isAmongFigures(text)
+                : Vocabulary.isMissing(text);
+    }
+
+    /** Adds a cell that {@link #add} has called {@link Fit#ODD}. Numbers in a column of dates are left to {@link #hasSerials}. */
+    void addOdd(String text) {
+        if (isOfTimes && SpelledValue.isSerial(text) && hasSerials()) {
+            return;
+        }
+        if (keepsRows || Character.isLetter(text.charAt(0))) {
+            odd.add(text);
         }
     }
 
-    private static boolean isWord(String text) {
-        return Character.isLetter(text.charAt(0)) && !Vocabulary.isMissing(text);
-    }
-
-    /** A word that stands in place of a number again and again. */
-    Optional<String> recurringWord() {
-        return words.entrySet().stream()
-                .filter(word -> word.getValue() >= MIN_RECURRING)
-                .map(Map.Entry::getKey)
-                .filter(word -> !Vocabulary.starts(Vocabulary.Meaning.NUMERAL, word))
-                .findFirst();
+    /** Whether the odd values are the content of the column. */
+    boolean isMostlyOdd() {
+        return odd.areMany(values + typedCells);
     }
 
     private void addText(String cell, String text) {
@@ -137,12 +175,19 @@ final class ColumnEvidence {
             return Vocabulary.is(Meaning.YES, text) || Vocabulary.is(Meaning.NO, text);
         }
         if (SpelledValue.isNumber(column.type())) {
-            Optional<WrittenNumber> number = readsAffixes ? WrittenNumber.of(text) : WrittenNumber.plain(text);
+            Optional<WrittenNumber> number = keepsRows
+                    ? WrittenNumber.amongFigures(text).filter(this::fits)
+                    : readsAffixes ? WrittenNumber.of(text) : WrittenNumber.plain(text);
             number.ifPresent(found -> numbers.add(found, text));
             number.filter(any -> isExact && !isDeclared).ifPresent(wider::add);
-            return number.isPresent();
+            return number.isPresent()
+                    && (number.get().affix() != NumberAffix.DASHED_CENTS || numbers.hasOtherSignBeforeCents());
         }
-        Optional<WrittenTime> time = WrittenTime.of(text);
+        Optional<WrittenTime> time = WrittenTime.of(text).filter(found -> readsAffixes || !found.isRare());
+        if (time.isEmpty() && keepsRows && !isDeclared) {
+            time = WrittenTime.beforeRemark(text);
+            remarked = remarked.isEmpty() && time.isPresent() ? text : remarked;
+        }
         time.ifPresent(found -> times.add(found, text));
         time.ifPresent(this::addClock);
         declaresOrder |= isDeclared
@@ -152,6 +197,17 @@ final class ColumnEvidence {
         serials += !isDeclared && SpelledValue.isSerial(text) ? 1 : 0;
         cells.addWritten(text, time);
         return time.isPresent();
+    }
+
+    private boolean fits(WrittenNumber number) {
+        return number.affix() == NumberAffix.UNIT
+                ? CellUnits.areSame(number.symbol(), column.unit().orElse(""))
+                : number.affix() != NumberAffix.DASHED_CENTS || column.type() instanceof ColumnType.Decimal;
+    }
+
+    /** The first date with a remark; empty if there is none. */
+    String remarked() {
+        return remarked;
     }
 
     private void addClock(WrittenTime time) {

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 public final class DecimalSign {
     private final Set<String> ofFile = new TreeSet<>();
     private final boolean prefersPoint;
+    private final boolean commasPartThousands;
     private final String scope;
     private final Decisions decisions;
 
@@ -33,6 +34,7 @@ public final class DecimalSign {
                 .filter(sign -> !sign.isEmpty())
                 .forEach(ofFile::add);
         this.prefersPoint = prefersPoint;
+        this.commasPartThousands = columns.stream().anyMatch(NumberEvidence::goesOnFromHundreds);
         this.scope = scope;
         this.decisions = decisions;
     }
@@ -55,7 +57,7 @@ public final class DecimalSign {
             if (!declared.isEmpty()) {
                 return declared;
             }
-            if (prefersPoint && ofFile.isEmpty() && !example.contains(",")) {
+            if (prefersPoint && ofFile.isEmpty() && (commasPartThousands || !example.contains(","))) {
                 return ".";
             }
         }

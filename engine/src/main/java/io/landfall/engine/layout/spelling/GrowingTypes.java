@@ -5,66 +5,99 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.value.SideColumns;
+import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.CellType;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds what the values of a file add to the types of its contract: more digits, times of day, and the order of day and month. */
+/** Finds what the values of a file add to the types of its contract: a first type, odd values, more digits, times of day, and the order of day and month. */
 final class GrowingTypes {
     private final DatasetContract contract;
     private final Decisions decisions;
+    private final Set<String> sideColumns;
 
     GrowingTypes(DatasetContract contract, Decisions decisions) {
         this.contract = contract;
         this.decisions = decisions;
+        this.sideColumns = SideColumns.of(contract);
     }
 
-    void ofNumbers(ColumnEvidence evidence, String decimalSign) throws UnreadableFileException {
+    /** Settles the values that a column's type does not hold. Returns the texts whose cells are stored as empty. */
+    List<String> ofOddValues(ColumnEvidence evidence) throws UnreadableFileException {
         Column column = evidence.column;
-        if (mayWiden(column)) {
-            Optional<String> word = evidence.recurringWord();
-            if (word.isPresent() && CodeQuestion.mayHaveWords(contract, column)) {
-                decisions.decide(CodeQuestion.aboutWord(column, Decisions.shown(word.get())));
-            }
+        String header = Decisions.shown(column.source());
+        evidence.firstType
+                .map(first -> first.type(false))
+                .filter(type -> !type.isEmpty())
+                .ifPresent(type ->
+                        need(column, type, Message.of("reading.first-type").with("column", header)));
+        if (OpenTypes.keepsRows(contract) && !column.required() && SpelledValue.isNumber(column.type())) {
+            evidence.missing.addAll(evidence.odd.takeMarks(evidence.numbers.hasLongFigures()));
+        }
+        Optional<String> word = evidence.odd.recurringWord();
+        if (word.isPresent() && OpenTypes.mayChange(contract, column) && CodeQuestion.mayHaveWords(contract, column)) {
+            decisions.decide(CodeQuestion.aboutWord(column, Decisions.shown(word.get())));
+            return List.of();
+        }
+        evidence.odd.remove(text -> evidence.hasSerials() && SpelledValue.isSerial(text));
+        List<String> texts = evidence.odd.texts();
+        if (texts.isEmpty() || !sideColumns.contains(column.name())) {
+            return List.of();
+        }
+        if (evidence.isMostlyOdd()
+                && OpenTypes.mayChange(contract, column)
+                && Recording.of(contract).isEmpty()) {
+            need(
+                    column,
+                    "string",
+                    Message.of("reading.now-text").with("column", header).with("value", Decisions.shown(texts.get(0))));
+        }
+        decisions.note(Message.of("reading.odd-values").with("column", header).with("values", Decisions.listed(texts)));
+        return texts;
+    }
+
+    private void need(Column column, String type, Message note) {
+        decisions.need(new Growth(Growth.Kind.TYPE, column.name(), type, note));
+    }
+
+    void ofNumbers(ColumnEvidence evidence, String decimalSign) {
+        Column column = evidence.column;
+        if (OpenTypes.mayChange(contract, column) && !(sideColumns.contains(column.name()) && evidence.isMostlyOdd())) {
             evidence.wider
                     .than(column.type(), decimalSign)
-                    .ifPresent(type -> decisions.need(new Growth(
-                            Growth.Kind.TYPE,
-                            column.name(),
+                    .ifPresent(type -> need(
+                            column,
                             type,
-                            Message.of("reading.wider-numbers").with("column", Decisions.shown(column.source())))));
+                            Message.of("reading.wider-numbers").with("column", Decisions.shown(column.source()))));
         }
-    }
-
-    /** In a key, or in a column with a pattern or a list of values, another kind of value is a mistake. */
-    private boolean mayWiden(Column column) {
-        return DoubtPolicy.of(contract).grows()
-                && column.pattern().isEmpty()
-                && column.allowed().isEmpty()
-                && contract.reading().hasField(column)
-                && contract.fileRules().keys().stream().noneMatch(key -> key.contains(column.name()));
     }
 
     void ofTimes(ColumnEvidence evidence, Optional<DateOrder> order) {
         Column column = evidence.column;
         String format = TimeTypes.format(column.type());
-        if (column.type() instanceof ColumnType.Date date && evidence.hasClock() && mayWiden(column)) {
+        if (column.type() instanceof ColumnType.Date date
+                && evidence.hasClock()
+                && OpenTypes.mayChange(contract, column)) {
             if (hasOnlyFormat(date)
                     && column.minimum().isEmpty()
                     && column.maximum().isEmpty()) {
                 Message note = Message.of("reading.wider-times").with("column", Decisions.shown(column.source()));
-                decisions.need(new Growth(Growth.Kind.TYPE, column.name(), "timestamp", note));
+                need(column, "timestamp", note);
                 decisions.need(new Growth(Growth.Kind.FORMAT, column.name(), withClock(format), note));
             }
         } else if (order.isPresent() && order.equals(evidence.times.provenOrder())) {

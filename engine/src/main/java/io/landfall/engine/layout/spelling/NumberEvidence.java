@@ -12,8 +12,13 @@ import java.util.TreeMap;
 public final class NumberEvidence {
     private final Map<String, Long> currencies = new TreeMap<>();
     private final Map<NumberAffix, Long> affixes = new HashMap<>();
+    private long all;
     private long plain;
+    private boolean hasLongFigures;
+    private String unit = "";
     private long points;
+    private long hundreds;
+    private long ambiguousCount;
     private long commas;
     private String ambiguous = "";
     private String percent = "";
@@ -25,21 +30,44 @@ public final class NumberEvidence {
         } else if (plain > 0 || number.value(".").orElseThrow().signum() != 0) {
             plain++;
         }
+        all++;
+        hasLongFigures |= text.length() > 2;
         points += number.withComma().isEmpty() ? 1 : 0;
         commas += number.withPoint().isEmpty() ? 1 : 0;
+        hundreds += text.length() == 3 && number.withPoint().equals(number.withComma()) && text.charAt(0) > '0' ? 1 : 0;
+        ambiguousCount += number.isAmbiguous() ? 1 : 0;
         if (ambiguous.isEmpty() && number.isAmbiguous()) {
             ambiguous = text;
         }
         if (number.isPercent()) {
             percent = percent.isEmpty() ? text : percent;
+        } else if (number.affix() == NumberAffix.UNIT) {
+            unit = unit.isEmpty() ? number.symbol() : unit;
         } else if (!number.symbol().isEmpty()) {
             currencies.merge(Vocabulary.currency(number.symbol()), 1L, Long::sum);
         }
     }
 
-    /** Adds the currencies of the same column in another file, whose spelling may differ. */
+    /** Adds the currencies and the unit of the same column in another file, whose spelling may differ. */
     public void addCurrencies(NumberEvidence other) {
         other.currencies.forEach((currency, count) -> currencies.merge(currency, count, Long::sum));
+        unit = unit.isEmpty() ? other.unit : unit;
+    }
+
+    /** The unit that follows the first number with one; empty if there is none. */
+    public String unit() {
+        return unit;
+    }
+
+    /** Whether a number has a fraction or three digits. */
+    public boolean hasLongFigures() {
+        return hasLongFigures;
+    }
+
+    /** Whether cents follow another sign than point or comma. Among plain numbers, {@code 10-20} is a range. */
+    boolean hasOtherSignBeforeCents() {
+        long dashed = affixes.getOrDefault(NumberAffix.DASHED_CENTS, 0L);
+        return dashed == 0 ? has(NumberAffix.CENTS) : 2 * dashed > all;
     }
 
     /** The decimal separator that nearly all clear values have; empty if there is none. */
@@ -59,6 +87,11 @@ public final class NumberEvidence {
     /** Marks on nearly all numbers are no footnotes, but a part of the values, as the stars of hotels are. */
     public boolean isMostlyMarked() {
         return affixes.getOrDefault(NumberAffix.FOOTNOTE, 0L) > 3 * plain;
+    }
+
+    /** Whether values such as {@code 1,416} stand beside whole hundreds, as they do if the separator parts thousands. */
+    boolean goesOnFromHundreds() {
+        return hundreds > 1 && ambiguousCount > 1 && ambiguous.contains(",");
     }
 
     /** Whether both separators are common. */

@@ -15,6 +15,7 @@ import io.landfall.contract.reading.Spelling.Trait;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.spelling.ColumnEvidence.Fit;
 import io.landfall.engine.question.ValueQuestions;
 import io.landfall.engine.value.NumberAffix;
 import io.landfall.engine.value.SpelledValue;
@@ -44,6 +45,7 @@ public final class Spellings {
     private final boolean asDeclared;
     private final int[] read;
     private final ColumnEvidence[] ofRead;
+    private final Fit[] fits;
 
     /** By the index of the column, in the order of the fields. */
     private final Map<Integer, ColumnEvidence> fields = new LinkedHashMap<>();
@@ -63,21 +65,31 @@ public final class Spellings {
                 .filter(field -> columnOfField[field] >= 0)
                 .toArray();
         this.ofRead = new ColumnEvidence[read.length];
+        this.fits = new Fit[read.length];
         for (int i = 0; i < read.length; i++) {
             Column column = contract.columns().get(columnOfField[read[i]]);
             ofRead[i] = fields.computeIfAbsent(
                     columnOfField[read[i]],
-                    any -> new ColumnEvidence(
-                            column,
-                            terms.declared().apply(column),
-                            !decisions.policy().neverWaits(),
-                            DoubtPolicy.of(contract).grows()));
+                    any -> new ColumnEvidence(column, terms, !decisions.policy().neverWaits()));
         }
     }
 
+    /** A row with several odd values and no good one is a line of another kind, and stays rejected. */
     public void add(Row row) {
+        int odd = 0;
+        boolean hasValue = false;
         for (int i = 0; i < read.length; i++) {
-            ofRead[i].add(row, read[i]);
+            fits[i] = ofRead[i].add(row, read[i]);
+            odd += fits[i] == Fit.ODD ? 1 : 0;
+            hasValue |= fits[i] == Fit.VALUE;
+        }
+        for (int i = 0; odd > 0 && i < read.length; i++) {
+            if (fits[i] == Fit.ODD) {
+                String text = SpelledValue.unwrapped(row.text(read[i]));
+                if (hasValue || odd == 1 || text.length() == 1) {
+                    ofRead[i].addOdd(text);
+                }
+            }
         }
     }
 
@@ -97,6 +109,9 @@ public final class Spellings {
                         "formulas",
                         Message.of("sheet.formula-column").with("column", Decisions.shown(column.source())));
             }
+            List<String> emptied = growing.ofOddValues(evidence);
+            missing.addAll(evidence.missing);
+            evidence.missing.addAll(emptied);
             Optional<Spelling> spelling = switch (CellKind.of(column.type())) {
                 case NUMBER -> ofNumbers(evidence, signs);
                 case TIME -> withCells(evidence, ofTimes(evidence, orders));
@@ -104,7 +119,6 @@ public final class Spellings {
             };
             if (spelling.isPresent()) {
                 spellings.put(column.name(), spelling.get());
-                missing.addAll(evidence.missing);
                 if (isReadOtherwise(evidence, spelling.get())) {
                     examples.add(Message.of("reading.value")
                             .with("column", Decisions.shown(column.source()))
@@ -126,6 +140,8 @@ public final class Spellings {
         String other = evidence.other();
         String sign = String.valueOf(contract.csv().decimalSeparator());
         return !other.isEmpty()
+                && !other.equals(evidence.remarked())
+                && evidence.numbers.unit().isEmpty()
                 && !(SpelledValue.isNumber(evidence.column.type())
                         && (spelling.decimal().isEmpty() || spelling.decimal().equals(sign))
                         && other.matches("[-+]?\\d*[" + sign + "]?\\d*([eE][-+]?\\d+)?"));
@@ -170,7 +186,9 @@ public final class Spellings {
                 sign,
                 Optional.empty(),
                 "",
-                currency(column, numbers.currencies()),
+                numbers.unit().isEmpty()
+                        ? currency(column, numbers.currencies())
+                        : column.unit().orElse(""),
                 List.copyOf(evidence.missing),
                 traits));
     }
@@ -182,6 +200,16 @@ public final class Spellings {
         if (numbers.has(NumberAffix.FOOTNOTE)) {
             traits.add(Trait.FOOTNOTES);
             decisions.note(Message.of("printed.footnotes").with("column", column));
+        }
+        if (numbers.has(NumberAffix.FLAG)) {
+            traits.add(Trait.FLAGS);
+            decisions.note(Message.of("printed.footnotes").with("column", column));
+        }
+        if (numbers.has(NumberAffix.UNIT)) {
+            traits.add(Trait.UNITS);
+        }
+        if (numbers.hasOtherSignBeforeCents()) {
+            traits.add(Trait.CENTS);
         }
         if (numbers.has(NumberAffix.CREDIT)
                 ? !numbers.hasUnclearSides() && !evidence.cells.has(CellType.NUMBER)
@@ -267,7 +295,24 @@ public final class Spellings {
                         : evidence.hasFewOthers() || declared.isPresent() ? "" : usual + ColumnType.OR + format,
                 "",
                 List.copyOf(evidence.missing),
-                evidence.hasSerials() ? List.of(Trait.SERIAL_DATES) : List.of()));
+                traitsOfTimes(evidence)));
+    }
+
+    private List<Trait> traitsOfTimes(ColumnEvidence evidence) {
+        List<Trait> traits = new ArrayList<>();
+        if (evidence.hasSerials()) {
+            traits.add(Trait.SERIAL_DATES);
+        }
+        if (evidence.times.hasRare()) {
+            traits.add(Trait.RARE_TIMES);
+        }
+        if (!evidence.remarked().isEmpty()) {
+            traits.add(Trait.REMARKS);
+            decisions.note(Message.of("reading.date-remark")
+                    .with("column", Decisions.shown(evidence.column.source()))
+                    .with("value", Decisions.shown(evidence.remarked())));
+        }
+        return traits;
     }
 
     private Optional<DateOrder> order(ColumnEvidence evidence, DayOrder orders, Optional<DateOrder> declared)

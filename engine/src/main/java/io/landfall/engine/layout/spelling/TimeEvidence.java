@@ -31,6 +31,8 @@ public final class TimeEvidence {
     private final Map<String, Long> counts = new LinkedHashMap<>();
     private final Map<String, Example> examples = new HashMap<>();
 
+    private boolean hasRare;
+
     /** A value with its text. */
     public record Example(WrittenTime time, String text) {}
 
@@ -39,6 +41,7 @@ public final class TimeEvidence {
         time.date()
                 .filter(date -> date.fixed().isEmpty() && open.size() < MAX_DAYS)
                 .ifPresent(date -> open.putIfAbsent(date, text));
+        hasRare |= time.isRare();
         String pattern = time.pattern(DateOrder.DMY);
         if (counts.size() < MAX_PATTERNS || counts.containsKey(pattern)) {
             counts.merge(pattern, 1L, Long::sum);
@@ -99,6 +102,10 @@ public final class TimeEvidence {
         return needsOrder()
                 && open.keySet().stream()
                         .allMatch(date -> shape.startsWith(date.template().replaceAll("\\d", "0")));
+    }
+
+    boolean hasRare() {
+        return hasRare;
     }
 
     boolean needsOrder() {

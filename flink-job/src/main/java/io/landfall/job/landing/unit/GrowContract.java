@@ -1,7 +1,11 @@
 package io.landfall.job.landing.unit;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.ContractEditor;
@@ -9,6 +13,7 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.TotalRules;
@@ -49,7 +54,6 @@ import org.slf4j.LoggerFactory;
 final class GrowContract {
     private static final Logger LOG = LoggerFactory.getLogger(GrowContract.class);
     private static final String BY = "Landfall";
-    private static final String OPEN = "landfall.open";
 
     /** A column is added in one round and widened in the next. The others are for units that grow the contract at the same time. */
     private static final int MAX_ROUNDS = 20;
@@ -189,12 +193,19 @@ final class GrowContract {
                     String name =
                             names.column(change.subject(), contract.columns().size() + 1);
                     edits.add(Edit.of(name, Attribute.HEADER, change.subject()));
-                    edits.add(Edit.of(name, Attribute.TYPE, change.value()));
+                    if (change.value().isEmpty()) {
+                        editor.addItem(editor.root(), OpenTypes.PROPERTY, OpenTypes.topic(name));
+                    } else {
+                        edits.add(Edit.of(name, Attribute.TYPE, change.value()));
+                    }
                     if (Recording.of(contract).isPresent()) {
                         edits.add(Edit.of(name, Attribute.UNIT, CleanNames.unit(change.subject())));
                     }
                 }
-                case TYPE -> edits.add(Edit.of(change.subject(), Attribute.TYPE, change.value()));
+                case TYPE -> {
+                    edits.add(Edit.of(change.subject(), Attribute.TYPE, change.value()));
+                    addToSums(editor, contract, change);
+                }
                 case FORMAT -> edits.add(Edit.of(change.subject(), Attribute.FORMAT, change.value()));
                 case SENDER ->
                     Edits.apply(
@@ -206,15 +217,23 @@ final class GrowContract {
                             TotalRules.of(contract).form().orElseThrow().by(),
                             change.value().lines().toList()));
                 case PROVEN_ORDER ->
-                    editor.setProperty(
-                            editor.root(),
-                            OPEN,
-                            contract.reading().open().stream()
-                                    .filter(topic -> !topic.equals(Question.Kind.DATE_ORDER.topic("")))
-                                    .toList());
+                    editor.removeItem(editor.root(), OpenTypes.PROPERTY, Question.Kind.DATE_ORDER.topic(""));
             }
         }
         Edits.apply(edits, editor);
+    }
+
+    /** The draft would have added up such a column, had it seen its numbers. The dataset's total stays the same column. */
+    private static void addToSums(ContractEditor editor, DatasetContract contract, Growth change) {
+        Column column = contract.columns().get(contract.indexOf(change.subject()));
+        if (OpenTypes.hasNoType(contract, column)
+                && width(change.value()) >= 0
+                && SummedHeaders.isSummed(column.source() + " " + column.unit().orElse(""))
+                && editor.property(editor.root(), "landfall.overview") instanceof ObjectNode overview
+                && overview.path("sums") instanceof ArrayNode sums) {
+            sums.add(column.name());
+            contract.overview().total().ifPresent(total -> overview.put("total", total));
+        }
     }
 
     /** Merges the changes that two files need in one column. If their formats differ, the first is declared. */
@@ -223,6 +242,9 @@ final class GrowContract {
                 || one.kind() == Growth.Kind.FORMAT
                 || one.kind() == Growth.Kind.FORM_LINES) {
             return one;
+        }
+        if (one.value().isEmpty() || other.value().isEmpty()) {
+            return one.value().isEmpty() ? other : one;
         }
         int first = width(one.value());
         int second = width(other.value());

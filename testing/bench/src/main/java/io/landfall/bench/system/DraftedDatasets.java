@@ -7,6 +7,7 @@ import io.landfall.bench.data.BenchCase;
 import io.landfall.bench.data.Generator;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractFiles;
@@ -81,6 +82,7 @@ final class DraftedDatasets {
             target.remove(CHECKS).setAll(source.deepCopy().retain(CHECKS));
             editor.setProperty(target, NULL_WORDS, declared.property(source, NULL_WORDS));
         }
+        editor.removeProperty(editor.root(), ReadingRules.ODD_VALUES); // all contestants reject such rows
         JsonNode series = declared.property(declared.root(), SERIES);
         if (!series.isMissingNode()) {
             editor.setProperty(editor.root(), SERIES, series);

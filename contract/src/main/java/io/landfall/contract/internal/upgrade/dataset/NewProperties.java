@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules;
@@ -45,6 +46,9 @@ public final class NewProperties {
             found.add("landfall.format (" + contract.format().title() + ")");
         }
         contract.reading().titleUnit().ifPresent(unit -> found.add(ReadingRules.TITLE_UNIT));
+        if (OpenTypes.keepsRows(contract)) {
+            found.add(ReadingRules.ODD_VALUES);
+        }
         if (!contract.reading().fromGroup().isEmpty()) {
             found.add(ReadingRules.FROM_GROUP);
         }

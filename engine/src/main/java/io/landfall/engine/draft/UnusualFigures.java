@@ -1,0 +1,91 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.dataset.SummedHeaders;
+import io.landfall.engine.draft.CleanNames.Heading;
+import io.landfall.engine.draft.ColumnProfile.Sign;
+import io.landfall.engine.value.CellUnits;
+import io.landfall.engine.value.MissingMarks;
+import io.landfall.engine.value.NumberAffix;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.engine.value.WrittenNumber;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The cells of a column that are figures or marks only if the whole column says so: {@code 5 h}, {@code 12-50}, {@code 1,234E}, {@code x}. */
+final class UnusualFigures {
+    private static final int MAX_SHORT_TEXTS = 20;
+
+    /** Up to this number, an unknown word may make an ordinal, as in {@code 3 class}. */
+    private static final int MAX_ORDINAL = 12;
+
+    private final Map<NumberAffix, List<String>> figures = new EnumMap<>(NumberAffix.class);
+    private final Map<String, Long> shortTexts = new HashMap<>();
+
+    /** Adds a text that is neither a number nor missing by itself. */
+    void add(String text) {
+        WrittenNumber.amongFigures(text)
+                .ifPresent(number -> figures.computeIfAbsent(number.affix(), any -> new ArrayList<>())
+                        .add(text));
+        if (text.length() <= MissingMarks.MAX_MARK_LENGTH
+                && (shortTexts.size() < MAX_SHORT_TEXTS || shortTexts.containsKey(text))) {
+            shortTexts.merge(text, 1L, Long::sum);
+        }
+    }
+
+    /** Gives a column those that it confirms, when all its cells are added. */
+    void settle(ColumnProfile column) {
+        if (ColumnTypes.isMoney(column)
+                || Stream.of(Meaning.CODE, Meaning.ITEM, Meaning.KEY)
+                        .noneMatch(code -> Vocabulary.occursIn(code, column.header))) {
+            figures.forEach((affix, texts) -> {
+                if (areFigures(column, affix, texts)) {
+                    texts.forEach(column::takeAsNumber);
+                }
+            });
+            takeMarks(column);
+        }
+        figures.clear();
+    }
+
+    private static boolean areFigures(ColumnProfile column, NumberAffix affix, List<String> texts) {
+        boolean areMost = texts.size() > column.count(Sign.NUMBER);
+        if (affix != NumberAffix.UNIT) {
+            return affix == NumberAffix.DASHED_CENTS ? areMost && ColumnTypes.isMoney(column) : !areMost;
+        }
+        List<WrittenNumber> numbers = texts.stream()
+                .flatMap(text -> WrittenNumber.amongFigures(text).stream())
+                .toList();
+        String unit = numbers.get(0).symbol();
+        boolean isOfHeader = Stream.of(
+                        column.unit, Heading.of(column.header).unit().strip())
+                .anyMatch(named -> CellUnits.areSame(named, unit));
+        boolean isCardinal = CellUnits.isKnown(unit)
+                || SummedHeaders.isSummed(column.header)
+                || numbers.stream()
+                        .anyMatch(number -> number.symbol().endsWith("s")
+                                || !number.withPoint().matches("\\d\\d?")
+                                || Integer.parseInt(number.withPoint()) > MAX_ORDINAL);
+        return (isOfHeader || (areMost && isCardinal))
+                && numbers.stream()
+                        .map(WrittenNumber::symbol)
+                        .distinct()
+                        .allMatch(each -> CellUnits.areSame(unit, each));
+    }
+
+    private void takeMarks(ColumnProfile column) {
+        shortTexts
+                .entrySet()
+                .removeIf(
+                        text -> !MissingMarks.isMark(text.getKey(), text.getValue(), column.numbers.hasLongFigures()));
+        long marks = shortTexts.values().stream().mapToLong(Long::longValue).sum();
+        long values = column.count(Sign.VALUE) - column.count(Sign.MISSING_WORD) - marks;
+        if (values > 0 && column.count(Sign.NUMBER) >= ColumnTypes.mostOf(values)) {
+            shortTexts.forEach(column::takeAsMissing);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.landfall.engine.value;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.OpenTypes;
+import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.total.TotalRules;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The columns in which an odd value leaves only its cell empty: no date, key, total or rule depends on them. */
+public final class SideColumns {
+    private SideColumns() {}
+
+    /** Their names; none unless the contract {@link OpenTypes#keepsRows}. */
+    public static Set<String> of(DatasetContract contract) {
+        if (!OpenTypes.keepsRows(contract)) {
+            return Set.of();
+        }
+        TotalRules totals = TotalRules.of(contract);
+        List<String> summed =
+                totals.measures().stream().map(measure -> measure.column()).toList();
+        Set<String> needed = new HashSet<>(totals.columnsOf(summed));
+        Recording.of(contract).ifPresent(run -> needed.add(run.time().column()));
+        contract.report().flatMap(report -> report.column("date")).ifPresent(needed::add);
+        needed.addAll(contract.senders().columns());
+        boolean mayFeedTotal = totals.form().isPresent()
+                || summed.stream().anyMatch(contract.evaluation().computed()::contains);
+        return contract.columns().stream()
+                .filter(column ->
+                        !column.required() && OpenTypes.isFree(contract, column) && !needed.contains(column.name()))
+                .filter(column -> column.minimum().isEmpty() && column.maximum().isEmpty())
+                .filter(column -> !(mayFeedTotal && Recording.isNumber(column)))
+                .map(Column::name)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}
