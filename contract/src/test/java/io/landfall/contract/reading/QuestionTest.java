@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.answer.Choices;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question.Choice;
@@ -18,6 +20,18 @@ class QuestionTest {
             "1f",
             Message.text("Read it?"),
             List.of(FIRST, new Choice("keep", Message.text("Read it"))));
+
+    @Test
+    void aDoubtRecommendsItsAnswerInTheOrderOfAnOlderContract() {
+        List<Doubt.Option> options = List.of(
+                new Doubt.Option(Doubt.Answer.REPLACE, Effect.NONE), new Doubt.Option(Doubt.Answer.ADD, Effect.NONE));
+        Question question = new Doubt(
+                        Doubt.Topic.REPEATS, "", Message.NONE, List.of(), false, options, Doubt.Answer.ADD)
+                .question();
+
+        assertThat(question.choices().get(0).value()).isEqualTo("replace");
+        assertThat(question.likeliest().value()).isEqualTo("add");
+    }
 
     @Test
     void aQuestionAsReleasesStoredItRecommendsItsFirstChoice() {

@@ -150,6 +150,7 @@ public record Doubt(
 
     /** The form that ledger entries, events and commands have. Its kinds are those that 1.1 knows. */
     public Question question() {
+        int place = options.stream().map(Option::answer).toList().indexOf(recommended);
         return new Question(
                 kind(),
                 "",
@@ -161,7 +162,8 @@ public record Doubt(
                                 Message.of("doubt.choice")
                                         .with("answer", option.answer().label())
                                         .with("effect", option.inWords())))
-                        .toList());
+                        .toList(),
+                Math.max(0, place));
     }
 
     /** The id of the version that a question is about; empty if the question is no doubt. */
