@@ -14,6 +14,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The cells of a column that are figures or marks only if the whole column says so: {@code 5 h}, {@code 12-50}, {@code 1,234E}, {@code x}. */
@@ -22,6 +24,9 @@ final class UnusualFigures {
 
     /** Up to this number, an unknown word may make an ordinal, as in {@code 3 class}. */
     private static final int MAX_ORDINAL = 12;
+
+    private static final Pattern PERIOD = Pattern.compile("(?:19|20)\\d\\d-\\d\\d");
+    private static final Pattern RANGE = Pattern.compile("(\\d\\d?)\\h?-\\h?([1-9][059])(?:\\D.*)?");
 
     private final Map<NumberAffix, List<String>> figures = new EnumMap<>(NumberAffix.class);
     private final Map<String, Long> shortTexts = new HashMap<>();
@@ -54,8 +59,11 @@ final class UnusualFigures {
 
     private static boolean areFigures(ColumnProfile column, NumberAffix affix, List<String> texts) {
         boolean areMost = texts.size() > column.count(Sign.NUMBER);
+        if (affix == NumberAffix.DASHED_CENTS) {
+            return areMost && ColumnTypes.isMoney(column) && !texts.stream().allMatch(UnusualFigures::mayBeSpan);
+        }
         if (affix != NumberAffix.UNIT) {
-            return affix == NumberAffix.DASHED_CENTS ? areMost && ColumnTypes.isMoney(column) : !areMost;
+            return !areMost;
         }
         List<WrittenNumber> numbers = texts.stream()
                 .flatMap(text -> WrittenNumber.amongFigures(text).stream())
@@ -70,11 +78,22 @@ final class UnusualFigures {
                         .anyMatch(number -> number.symbol().endsWith("s")
                                 || !number.withPoint().matches("\\d\\d?")
                                 || Integer.parseInt(number.withPoint()) > MAX_ORDINAL);
-        return (isOfHeader || (areMost && isCardinal))
+        // Beside "2 million" or "5k", a plain number has another scale.
+        boolean hasTwoScales = column.count(Sign.NUMBER) > 0
+                && (ColumnTypes.isMoney(column)
+                        || !Vocabulary.scale(unit.replace(".", "")).isEmpty());
+        return (isOfHeader || (areMost && isCardinal && !hasTwoScales))
                 && numbers.stream()
                         .map(WrittenNumber::symbol)
                         .distinct()
                         .allMatch(each -> CellUnits.areSame(unit, each));
+    }
+
+    /** A month, a fiscal year or a range: {@code 2025-03}, {@code 2024-25}, {@code 20-30}. */
+    private static boolean mayBeSpan(String text) {
+        Matcher range = RANGE.matcher(text);
+        return PERIOD.matcher(text).matches()
+                || (range.matches() && Integer.parseInt(range.group(1)) < Integer.parseInt(range.group(2)));
     }
 
     private void takeMarks(ColumnProfile column) {

@@ -116,6 +116,18 @@ public final class ValueQuestions {
                 .withoutRecommendation();
     }
 
+    /** About a header that names another zone than its column has. The times are not converted, so no answer is recommended. */
+    public static Question zone(Column column, String declared, String found) {
+        Message text = Message.of("zone.other-header")
+                .with("column", Decisions.shown(column.source()))
+                .with("found", found)
+                .with("zone", declared);
+        return Entry.of(Kind.UNIT, column.name(), Decisions.scope(List.of(declared, found)), text)
+                .choice(Decisions.KEEP, Message.of("zone.as-written").with("zone", declared))
+                .orRefuse()
+                .withoutRecommendation();
+    }
+
     /** About amounts in {@code others} than the currency of their column. */
     public static Question currency(Column column, List<String> found, String currency, List<String> others) {
         Message text = Message.of("question.currency")

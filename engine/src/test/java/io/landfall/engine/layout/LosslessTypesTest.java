@@ -2,6 +2,7 @@ package io.landfall.engine.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.columns.Growth;
@@ -75,6 +76,34 @@ class LosslessTypesTest {
         assertThat(Reading.of(draft(BERTHS).contract(), BERTHS + line + "\n2024-05-06,Auk,4.5,7\n")
                         .rejected())
                 .isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Payment month, 2025-01|2025-02|2025-03",
+        "Budget, 2022-23|2023-24|2024-25",
+        "Salary band, 20-29|30-39|40-50",
+        "Budget, 2 million|500000|3 million|1.5 million",
+        "Budget, 25k|800|40k|15k"
+    })
+    void periodsRangesAndMixedScalesAreNoAmounts(String header, String cells) throws IOException {
+        assertThat(draft(column(header, cells)).contract().columns().get(1).type())
+                .isInstanceOf(ColumnType.Text.class);
+    }
+
+    @Test
+    void aHeaderWithAnotherZoneAsks() throws IOException {
+        DatasetContract contract = Reading.contract("""
+                {name: boat, logicalType: string},
+                {name: time, logicalType: timestamp, logicalTypeOptions: {format: "yyyy-MM-dd HH:mm", defaultTimezone: "-05:00"},
+                 physicalName: "Time GMT-05:00", customProperties: [{property: landfall.aliases, value: ["Time GMT-04:00", "Time EST"]}]}""", "reading: ask", "series: additions");
+        String rows = "\nTern,2024-05-02 10:00\nSkua,2024-05-03 11:30\n";
+
+        assertThat(Reading.question(contract, "boat,Time GMT-04:00" + rows).recommendsNone())
+                .isTrue();
+        assertThat(Reading.answered(contract, "boat,Time GMT-04:00" + rows, 0).rows())
+                .hasSize(2);
+        assertThat(Reading.of(contract, "boat,Time EST" + rows).rows()).hasSize(2);
     }
 
     @Test

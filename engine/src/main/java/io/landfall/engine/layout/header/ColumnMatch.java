@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.TimeBase;
+import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
@@ -19,6 +20,7 @@ import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.engine.question.ValueQuestions;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -89,6 +91,7 @@ public final class ColumnMatch {
         }
         noteEqualHeaders();
         checkUnits();
+        checkZones();
         TimeScale.check(contract, frame, columnOfField, decisions);
         StatedRate.check(contract, frame.titles(), decisions);
         return unknown();
@@ -310,6 +313,25 @@ public final class ColumnMatch {
             Column column = contract.columns().get(columnOfField[field]);
             if (!isSameUnit(column.unit().orElse(unit), unit)) {
                 decisions.decide(ValueQuestions.unit(column, unit));
+            }
+        }
+    }
+
+    /** Only if the zone of a column is that of its own header: one that a person has chosen may cover several offsets. */
+    private void checkZones() throws UnreadableFileException {
+        for (int field = 0; field < columnOfField.length; field++) {
+            if (columnOfField[field] < 0) {
+                continue;
+            }
+            Column column = contract.columns().get(columnOfField[field]);
+            if (column.type() instanceof ColumnType.Timestamp time
+                    && !time.zone().isEmpty()) {
+                ZoneId zone = ZoneId.of(time.zone()).normalized();
+                Optional<ZoneId> other = ZoneNames.in(frame.names().get(field)).filter(found -> !found.equals(zone));
+                if (other.isPresent() && ZoneNames.in(column.source()).equals(Optional.of(zone))) {
+                    decisions.confirms(
+                            ValueQuestions.zone(column, ZoneNames.shown(zone), ZoneNames.shown(other.get())));
+                }
             }
         }
     }
