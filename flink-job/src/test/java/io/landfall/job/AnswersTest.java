@@ -201,6 +201,16 @@ class AnswersTest {
     }
 
     @Test
+    void anAnswerAboutATotalNeedsNoConfirmation() throws Exception {
+        LedgerEntry first = drop("office", "a.csv", HEADER + "A,2025-01-21,10.5\nB,2025-01-22,20.25\nTotal,,99\n");
+
+        answer("rows", first, "leave-out", false);
+
+        assertThat(next(first).checks().get(0).state()).isEqualTo(Check.State.FAILS);
+        assertThat(Unusual.of(next(first))).isEmpty();
+    }
+
+    @Test
     void aConfirmedFileIsNotAmberAndKeepsItsFailedCheck() throws Exception {
         LedgerEntry first = drop("office", "a.csv", SHORT_OF_ITS_TOTAL);
 

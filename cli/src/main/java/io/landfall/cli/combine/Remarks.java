@@ -110,7 +110,10 @@ final class Remarks {
 
     private void add(DatasetState state, Place place, Version version, LedgerEntry entry) {
         String name = entry.file().name();
-        List<Message> doubts = new ArrayList<>(Unusual.of(entry));
+        // An answer may have ended the amber of a failed check, but --yes answers without looking.
+        CheckList checked = new CheckList(entry.checks());
+        List<Message> doubts = new ArrayList<>(checked.reasons());
+        Unusual.of(entry).stream().filter(note -> !CheckList.isReason(note)).forEach(doubts::add);
         version.decision().doubt().ifPresent(doubt -> doubts.add(doubt.text()));
         FileStatus status = state.status(place);
         if (!version.path().equals(place.file().fileId())) {
@@ -121,13 +124,13 @@ final class Remarks {
             leftOut.put(
                     name, status == FileStatus.LEFT_OUT ? "left out by an answer" : "other files count in its place");
         } else {
-            if (status == FileStatus.AMBER) {
+            if (status == FileStatus.AMBER || !checked.failures().isEmpty()) {
                 warnings.put(name, Message.all(doubts).english());
             }
             if (!state.ended(version.id()).isEmpty()) {
                 leftOut.put(name, "some of its rows count in other files");
             }
-            checks.put(name, new CheckList(entry.checks()));
+            checks.put(name, checked);
             notes.put(
                     name,
                     Message.inEnglish(entry.codedNotes().stream()

@@ -60,6 +60,17 @@ class CombineChecksTest {
                 .containsOnlyOnce("20.25 of 'amount'");
     }
 
+    @Test
+    void aTotalThatDisagreesIsAWarningAfterTheRecommendedAnswer() throws IOException {
+        Files.writeString(
+                Files.createDirectory(root.resolve("in")).resolve("march.csv"),
+                HEADER + "2026-03-01,11.50\n2026-03-02,20.25\n2026-03-03,47.00\nTotal,99.00\n");
+
+        JsonNode result = new ObjectMapper().readTree(combine("in", "--out", "all.csv", "--yes", "--json"));
+
+        assertThat(result.get("warnings")).singleElement().asString().contains("do not add up");
+    }
+
     private String combine(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(

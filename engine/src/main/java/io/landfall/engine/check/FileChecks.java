@@ -7,11 +7,13 @@ import static io.landfall.contract.reading.Check.Kind.OWN_TOTAL;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Check.State;
+import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.reading.Total;
@@ -92,6 +94,27 @@ public final class FileChecks {
             }
         }
         return Check.combined(checks);
+    }
+
+    /** The notes that make a file amber. If an answer has settled each total that disagrees, only missing rows still count against it. */
+    public static List<Message> reasons(List<Check> checks, TableLayout layout, UnstoredRows unstored) {
+        boolean isSettled = hasAnsweredTotals(layout)
+                && unstored.amounts().values().stream().allMatch(amount -> amount.signum() == 0);
+        return new CheckList(checks.stream()
+                        .filter(check -> !(isSettled && check.kind() == OWN_TOTAL))
+                        .toList())
+                .reasons();
+    }
+
+    private static boolean hasAnsweredTotals(TableLayout layout) {
+        List<String> topics = layout.tables().stream()
+                .flatMap(table -> table.total().stream())
+                .filter(total -> total.verdict() == Total.Verdict.DISAGREES)
+                .map(total -> Question.Kind.TOTAL.topic(String.valueOf(total.line())) + "@")
+                .toList();
+        return !topics.isEmpty()
+                && topics.stream()
+                        .allMatch(topic -> layout.answers().keySet().stream().anyMatch(id -> id.startsWith(topic)));
     }
 
     /** Only the total was compared with all rows. */

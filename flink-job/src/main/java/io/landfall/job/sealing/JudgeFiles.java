@@ -159,17 +159,17 @@ final class JudgeFiles {
                 .ifPresent(most -> notes.add(0, OversizedNote.of(file.bytes(), most)));
         Optional<Failure> question = Optional.empty();
         List<Check> checks = List.of();
+        List<Message> reasons = List.of();
         try {
             Findings findings = result.findings().orElse(Findings.NONE);
             Map<String, String> all = new HashMap<>(answers);
             if (file.layout().isPresent()) {
                 TableLayout layout = findings.judge(file.layout().get(), file.header(), contract, notes::add);
                 entry.layout(Optional.of(layout));
+                UnstoredRows unstored = findings.unstored().orElse(UnstoredRows.NONE);
                 checks = FileChecks.ofStoredRows(
-                        layout,
-                        findings.unstored().orElse(UnstoredRows.NONE),
-                        entry.rows().read() - entry.rows().stored(),
-                        contract);
+                        layout, unstored, entry.rows().read() - entry.rows().stored(), contract);
+                reasons = FileChecks.reasons(checks, layout, unstored);
                 all.putAll(file.layout().get().answers());
             }
             findings.judgeZeros(contract, all, notes::add);
@@ -185,7 +185,7 @@ final class JudgeFiles {
         }
         if (failure.isEmpty()) { // first, since an event has only the first notes
             entry.checks(checks);
-            notes.addAll(0, isConfirmed ? List.of() : new CheckList(checks).reasons());
+            notes.addAll(0, isConfirmed ? List.of() : reasons);
             RunVerdict.of(result.warnings()).ifPresent(run -> notes.add(0, run.note()));
         }
         entry.codedNotes(notes);
