@@ -6,6 +6,7 @@ import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.spelling.NumberEvidence;
 import io.landfall.engine.layout.spelling.TimeEvidence;
 import io.landfall.engine.layout.spelling.TypedEvidence;
+import io.landfall.engine.value.CellUnits;
 import io.landfall.engine.value.MissingMarks;
 import io.landfall.engine.value.NumberAffix;
 import io.landfall.engine.value.SpelledValue;
@@ -323,6 +324,9 @@ final class ColumnProfile {
         confirmedWords.addAll(later.confirmedWords);
         words.addAll(later.words);
         symbols.addAll(later.symbols);
+        if (!numbers.unit().isEmpty() && !later.numbers.unit().isEmpty()) {
+            count(Sign.BOUND, !CellUnits.areSame(numbers.unit(), later.numbers.unit())); // only text keeps both units
+        }
         numbers.addCurrencies(later.numbers);
         lengths.or(later.lengths);
         unique &= later.unique;

@@ -78,11 +78,10 @@ final class UnusualFigures {
                         .anyMatch(number -> number.symbol().endsWith("s")
                                 || !number.withPoint().matches("\\d\\d?")
                                 || Integer.parseInt(number.withPoint()) > MAX_ORDINAL);
-        // Beside "2 million" or "5k", a plain number has another scale.
-        boolean hasTwoScales = column.count(Sign.NUMBER) > 0
-                && (ColumnTypes.isMoney(column)
-                        || !Vocabulary.scale(unit.replace(".", "")).isEmpty());
-        return (isOfHeader || (areMost && isCardinal && !hasTwoScales))
+        // As a unit, the scale of "2 million" or "5k" would be lost beside the plain numbers of this or a later file.
+        boolean isScale = ColumnTypes.isMoney(column)
+                || !Vocabulary.scale(unit.replace(".", "")).isEmpty();
+        return (isOfHeader || (areMost && isCardinal && !isScale))
                 && numbers.stream()
                         .map(WrittenNumber::symbol)
                         .distinct()

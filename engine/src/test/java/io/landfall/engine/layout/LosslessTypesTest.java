@@ -84,11 +84,25 @@ class LosslessTypesTest {
         "Budget, 2022-23|2023-24|2024-25",
         "Salary band, 20-29|30-39|40-50",
         "Budget, 2 million|500000|3 million|1.5 million",
+        "Visitors, 2 million|3 million|14 million",
         "Budget, 25k|800|40k|15k"
     })
     void periodsRangesAndMixedScalesAreNoAmounts(String header, String cells) throws IOException {
         assertThat(draft(column(header, cells)).contract().columns().get(1).type())
                 .isInstanceOf(ColumnType.Text.class);
+    }
+
+    @Test
+    void filesWithDifferentUnitsMakeText() throws IOException {
+        String metric = column("Weight", "20 kg|35 kg|14 kg");
+        String imperial = column("Weight", "21 lb|36 lb|15 lb");
+        ContractDraft both = Reading.draft(
+                Reading.file("a.csv", Reading.utf8(metric)), Reading.file("b.csv", Reading.utf8(imperial)));
+
+        assertThat(both.contract().columns().get(1).type()).isInstanceOf(ColumnType.Text.class);
+        assertThat(needs(draft(metric).contract(), imperial))
+                .extracting(Growth::value)
+                .contains("string");
     }
 
     @Test

@@ -58,7 +58,8 @@ final class OddCells {
 
     /** Whether they are the content of a column with so many values, and no exceptions. */
     boolean areMany(long values) {
-        return isIncomplete || (counts.size() >= MIN_DIFFERENT && 2L * counts.size() > values);
+        boolean areAll = counts.size() >= MIN_RECURRING && counts.size() >= values;
+        return isIncomplete || areAll || (counts.size() >= MIN_DIFFERENT && 2L * counts.size() > values);
     }
 
     List<String> texts() {
