@@ -42,6 +42,9 @@ public final class RowsWorkbook implements Closeable {
     private static final int MAX_BUFFERED_ROWS = 100;
     private static final String HEADER = "FFE8EEF4";
 
+    /** The end of a cell's format. The library writes formats without XML escapes, so they can't have quotes. */
+    private static final String IN_UTC = " \\U\\T\\C";
+
     /** Before it, spreadsheets count days in different ways. */
     private static final LocalDate FIRST_DAY = LocalDate.of(1900, 3, 1);
 
@@ -111,7 +114,7 @@ public final class RowsWorkbook implements Closeable {
                         value instanceof String text
                                 ? columns[i].heading().words().apply(text)
                                 : value,
-                        columns[i].isUtc() ? " \"UTC\"" : "");
+                        columns[i].isUtc() ? IN_UTC : "");
             }
             if (row % bufferedRows == 0) {
                 sheet.flush();

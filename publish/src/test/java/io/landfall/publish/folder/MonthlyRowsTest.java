@@ -134,6 +134,24 @@ class MonthlyRowsTest extends PublishedRowsFixture {
                 .containsExactly('2', '3');
     }
 
+    @Test
+    void writesWorkbooksAgainWithTheTimesOfAnotherZone() throws Exception {
+        String column = "{name: day, logicalType: timestamp, logicalTypeOptions: {defaultTimezone: '%s'}}";
+        publish(1, "{files: [xlsx]}", column.formatted("UTC"));
+        seal(file("a.csv", 1), rows(file("a.csv", 1), "1 AS n, TIMESTAMPTZ '2026-03-31 22:00:00+00' AS day"));
+        writeFiles();
+
+        publish(2, "{files: [xlsx]}", column.formatted("+03:00"));
+        writeFiles();
+
+        try (XSSFWorkbook workbook = new XSSFWorkbook(Files.newInputStream(written("a.xlsx")))) {
+            assertThat(workbook.getSheet("Rows").getRow(0).getCell(1).getStringCellValue())
+                    .isEqualTo("day (UTC+03:00)");
+            assertThat(workbook.getSheet("Rows").getRow(1).getCell(1).getLocalDateTimeCellValue())
+                    .hasToString("2026-04-01T01:00");
+        }
+    }
+
     private void send(String name, int key, String day) throws Exception {
         seal(file(name, 1), rows(file(name, 1), key + " AS n, DATE '" + day + "' AS day"));
         writeFiles();

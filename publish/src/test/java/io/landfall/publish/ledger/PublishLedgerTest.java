@@ -288,6 +288,7 @@ class PublishLedgerTest extends PublishedRowsFixture {
             assertThat(row.getCell(2).getStringCellValue()).isEqualTo("12345678901234567");
             assertThat(row.getCell(3).getLocalDateTimeCellValue()).isEqualTo("2026-02-28T00:00:00");
             assertThat(row.getCell(4).getLocalDateTimeCellValue()).isEqualTo("2026-02-28T01:02:03");
+            assertThat(row.getCell(4).getCellStyle().getDataFormatString()).endsWith(" hh:mm:ss \\U\\T\\C");
             Row rejected = workbook.getSheet("Отклонённые").getRow(1);
             assertThat(rejected.getCell(0).getNumericCellValue()).isEqualTo(3);
             assertThat(rejected.getCell(3).getStringCellValue()).isEqualTo("no number");
