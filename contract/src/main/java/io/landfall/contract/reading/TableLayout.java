@@ -88,7 +88,7 @@ public record TableLayout(
                                     : Message.of("layout.header")
                                             .with("line", first.lines().header()));
         }
-        first.total().ifPresent(total -> words.add(Message.of("layout.total").with("line", total.line())));
+        first.total().ifPresent(total -> words.add(total.inWords()));
         if (tables.size() > 1
                 && !first.syntax().sheet().isEmpty()
                 && tables.stream()

@@ -3,6 +3,7 @@ package io.landfall.contract.reading;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.landfall.contract.message.Message;
 import java.util.Map;
 
 /**
@@ -32,5 +33,14 @@ public record Total(
     /** The same with other {@link #values}. */
     public Total withValues(Map<String, String> others) {
         return new Total(line, label, others, verdict);
+    }
+
+    /** Programs compare these codes. People learn from the checks whether the stored rows agree. */
+    Message inWords() {
+        return switch (verdict) {
+            case AGREES -> Message.of("layout.total-agrees").with("line", line);
+            case DISAGREES -> Message.of("layout.total-disagrees").with("line", line);
+            case UNCHECKED -> Message.of("layout.total").with("line", line);
+        };
     }
 }

@@ -57,7 +57,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(65)
+                .hasSize(66)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 

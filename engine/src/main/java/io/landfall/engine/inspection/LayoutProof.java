@@ -2,7 +2,6 @@ package io.landfall.engine.inspection;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.engine.layout.secondlook.DistantSums;
 import io.landfall.engine.layout.spelling.PathOrder;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.SliceBatch;
@@ -11,6 +10,7 @@ import io.landfall.engine.validation.TypedBatch;
 import io.landfall.engine.value.TimeTypes;
 import io.landfall.format.csv.RecordRange;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Decides, batch by batch, whether the rows of one file prove the layout that its contract declares. Use it for one pass only. */
@@ -21,8 +21,7 @@ public final class LayoutProof {
     private final long rows;
     private final boolean isText;
     private final boolean isCharsetProven;
-    private final DistantSums sums = new DistantSums();
-    private boolean hasBegun;
+    private Optional<ValidRows> valid = Optional.empty();
 
     LayoutProof(DatasetContract contract, LandedFile file, PathOrder path) {
         RecordRange last = file.ranges().get(file.ranges().size() - 1);
@@ -57,8 +56,8 @@ public final class LayoutProof {
      * @param typed not yet preprocessed
      */
     public boolean accepts(RowScreen screen, SliceBatch batch, TypedBatch typed) {
-        if (!hasBegun) {
-            hasBegun = true;
+        if (valid.isEmpty()) {
+            valid = Optional.of(new ValidRows(typed));
             screen.begin(rows);
         }
         return (isCharsetProven || batch.isAscii())
@@ -66,7 +65,7 @@ public final class LayoutProof {
                 && screen.isPlain(batch, typed)
                 && !contradictsPath(batch, typed)
                 && !(isText && batch.firstRow() == 1 && FirstRows.haveValuesWrittenOnce(batch))
-                && !(isText && new ValidRows(typed).raiseDoubt(sums, rows));
+                && !(isText && valid.get().raiseDoubt(typed, batch.firstRow() + batch.rows() > rows));
     }
 
     private boolean contradictsPath(SliceBatch batch, TypedBatch typed) {

@@ -2,54 +2,118 @@ package io.landfall.engine.inspection;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.engine.layout.line.UnsplitLines;
 import io.landfall.engine.layout.row.CellKind;
-import io.landfall.engine.layout.secondlook.DistantSums;
-import io.landfall.engine.layout.secondlook.ParsedRows;
+import io.landfall.engine.layout.sum.Clues;
+import io.landfall.engine.layout.sum.Figures;
+import io.landfall.engine.layout.sum.SumFinder;
 import io.landfall.engine.validation.ColumnVector;
 import io.landfall.engine.validation.TypedBatch;
+import io.landfall.engine.value.RowLabels;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The valid rows of a batch, for the second look. */
-record ValidRows(TypedBatch batch) implements ParsedRows {
+/**
+ * The valid rows of a text that is written as declared. The {@link SumFinder} sees their parsed values as it would see the cells, so
+ * that the short way finds the same sums. It only decides whether a layout is searched.
+ */
+final class ValidRows {
+    /** The labels of so many rows are read at the start, and at the end. */
+    private static final int FIRST_LABELS = 5_000;
 
-    /** Takes what was seen of the file so far, and the number of all its rows. */
-    boolean raiseDoubt(DistantSums sums, long rows) {
-        boolean[] present = batch.context().present();
-        List<Column> columns = batch.context().contract().columns();
-        List<CellKind> kinds = IntStream.range(0, columns.size())
+    private static final int LAST_LABELS = 3;
+
+    private final List<Column> columns;
+    private final List<CellKind> kinds;
+    private final Figures figures;
+
+    /** Starts with the first batch of a file. */
+    ValidRows(TypedBatch first) {
+        boolean[] present = first.context().present();
+        this.columns = first.context().contract().columns();
+        this.kinds = IntStream.range(0, columns.size())
                 .mapToObj(column -> present[column] && !columns.get(column).isComputed()
                         ? CellKind.of(columns.get(column).type())
                         : CellKind.EMPTY)
                 .toList();
-        return (batch.rowNumber(0) == 1 && beginsOddly(kinds))
-                || (batch.isLast() && endsOddly(kinds))
-                || (rows > MAX_ROWS && DistantSums.covers(rows) && hasDistantSum(kinds, sums, batch.isLast()));
+        this.figures = new Figures(kinds);
     }
 
-    @Override
-    public int size() {
-        return batch.selected();
+    /** Takes the next batch. Returns whether the rows so far may have lines that are none. */
+    boolean raiseDoubt(TypedBatch batch, boolean isLast) {
+        int label = kinds.indexOf(CellKind.TEXT);
+        if (kinds.equals(List.of(CellKind.TEXT))) {
+            return batch.rowNumber(0) == 1
+                    && UnsplitLines.among(labels(batch, label, FIRST_LABELS)).isPresent();
+        }
+        if (figures.columns() == 0 || Figures.isRecording(kinds)) {
+            return false;
+        }
+        if (label >= 0 && hasOddLabel(batch, label, isLast)) {
+            return true;
+        }
+        add(batch);
+        return isLast && !SumFinder.find(figures, Clues.NONE).isEmpty();
     }
 
-    @Override
-    public double value(int row, int column) {
-        ColumnVector vector = batch.column(column);
-        int at = batch.selectedRow(row);
-        if (vector.isMissing(at)) {
+    private boolean hasOddLabel(TypedBatch batch, int label, boolean isLast) {
+        if (figures.size() == 0
+                && !kinds.contains(CellKind.TIME)
+                && RowLabels.isAboveOrder(labels(batch, label, RowLabels.MAX_IN_ORDER))) {
+            return true;
+        }
+        for (int row = 0; row < Math.min(batch.selected(), FIRST_LABELS - figures.size()); row++) {
+            String text = text(batch, row, label);
+            if (RowLabels.namesPart(text) || RowLabels.isIndented(text)) {
+                return true;
+            }
+        }
+        return isLast
+                && IntStream.range(Math.max(0, batch.selected() - LAST_LABELS), batch.selected())
+                        .anyMatch(row -> RowLabels.mentionsStatistic(text(batch, row, label)));
+    }
+
+    private static List<String> labels(TypedBatch batch, int label, int most) {
+        return IntStream.range(0, Math.min(batch.selected(), most))
+                .mapToObj(row -> text(batch, row, label))
+                .toList();
+    }
+
+    private void add(TypedBatch batch) {
+        int time = kinds.indexOf(CellKind.TIME);
+        double[] cells = new double[figures.columns()];
+        ColumnVector[] vectors = new ColumnVector[cells.length];
+        double[] divisors = new double[cells.length];
+        for (int column = 0; column < cells.length; column++) {
+            vectors[column] = batch.column(figures.field(column));
+            divisors[column] = columns.get(figures.field(column)).type() instanceof ColumnType.Decimal decimal
+                    ? Math.pow(10, decimal.scale())
+                    : 1;
+        }
+        for (int n = 0; n < batch.selected(); n++) {
+            int row = batch.selectedRow(n);
+            for (int column = 0; column < cells.length; column++) {
+                cells[column] = value(vectors[column], row) / divisors[column];
+            }
+            if (figures.size() > figures.limit()) {
+                figures.foldLast();
+            }
+            figures.add(cells, time < 0 ? 0 : (long) value(batch.column(time), row));
+        }
+    }
+
+    private static double value(ColumnVector vector, int row) {
+        if (vector.isMissing(row)) {
             return Double.NaN;
         }
         if (vector instanceof ColumnVector.Longs longs) {
-            return batch.context().contract().columns().get(column).type() instanceof ColumnType.Decimal decimal
-                    ? (double) longs.value(at) / Math.pow(10, decimal.scale())
-                    : (double) longs.value(at);
+            return (double) longs.value(row);
         }
-        return vector instanceof ColumnVector.Doubles doubles ? doubles.value(at) : Double.NaN;
+        return vector instanceof ColumnVector.Doubles doubles ? doubles.value(row) : Double.NaN;
     }
 
-    @Override
-    public String text(int row, int column) {
+    private static String text(TypedBatch batch, int row, int column) {
         int at = batch.selectedRow(row);
         return batch.column(column) instanceof ColumnVector.Texts texts && !texts.isMissing(at)
                 ? new String(texts.bytes(), texts.start(at), texts.length(at), StandardCharsets.UTF_8)

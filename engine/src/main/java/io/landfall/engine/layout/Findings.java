@@ -17,7 +17,7 @@ import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.ColumnSum;
 import io.landfall.engine.layout.row.TotalCheck;
-import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.question.Advice;
 import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.HashMap;
@@ -152,13 +152,13 @@ public record Findings(
             TotalCheck check = TotalCheck.of(cells, field -> sums.getOrDefault(field, ColumnSum.NONE));
             int wrong = check.wrong();
             if (wrong >= 0) {
-                decisions.decide(Totals.question(
+                decisions.decide(TotalCheck.question(
                         total.line(),
                         total.label(),
                         header.get(wrong),
                         cells.getOrDefault(wrong, ""),
                         sums.getOrDefault(wrong, ColumnSum.NONE),
-                        Totals.LEAVE_OUT));
+                        Advice.LEAVE_OUT));
             }
             Total checked = new Total(total.line(), total.label(), Map.of(), check.verdict());
             decisions.note(inWords(checked));
@@ -169,6 +169,15 @@ public record Findings(
     }
 
     static Message inWords(Total total) {
-        return Message.of("reading.total-left-out").with("line", total.line()).with("label", total.label());
+        return Message.of("reading.total")
+                .with("line", total.line())
+                .with("label", total.label())
+                .with(
+                        "verdict",
+                        switch (total.verdict()) {
+                            case AGREES -> Message.of("reading.total.agrees");
+                            case DISAGREES -> Message.of("reading.total.disagrees");
+                            case UNCHECKED -> Message.of("reading.total.unchecked");
+                        });
     }
 }

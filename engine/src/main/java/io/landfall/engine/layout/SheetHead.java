@@ -14,9 +14,10 @@ import io.landfall.engine.layout.mark.FieldNames;
 import io.landfall.engine.layout.mark.MarkedColumns;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.FormRows;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.row.RowShape;
-import io.landfall.engine.layout.row.Totals;
 import io.landfall.engine.layout.row.UnitRows;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
@@ -42,6 +43,7 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
 
     private static final long MAX_CELLS = 500_000_000;
     private static final int MAX_HEIGHT = 6;
+    private static final int MAX_SMALL_LIST = 12;
 
     /** The first rows of a sheet, before its header is known. */
     static SheetHead of(Sheet sheet, DatasetContract contract) throws IOException {
@@ -98,16 +100,30 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
                 continue;
             }
             if (row.texts().stream().anyMatch(text -> CellKind.of(text).isTyped())) {
-                data += header >= 0 && row.filled() >= least && gap < 0 ? 1 : 0;
+                data += header >= 0 && row.filled() >= least && gap < 0 && FormRows.isBelow(row, rows.get(header))
+                        ? 1
+                        : 0;
             } else if (data < (least == 2 ? 5 : 2)) {
                 header = row.filled() >= least ? at : header;
                 data = 0;
             } else if (gap >= 0 && !row.cells().equals(rows.get(header).cells())) {
-                return rows.subList(0, gap);
+                return isSmall(data, rows.subList(at, rows.size())) ? rows : rows.subList(0, gap);
             }
             gap = -1;
         }
         return rows;
+    }
+
+    /** A short list above a table with many more figures is a part of its title. */
+    private static boolean isSmall(int data, List<Row> below) {
+        return data <= MAX_SMALL_LIST
+                && 4L * data
+                        <= below.stream()
+                                .filter(row -> row.filled() > 1
+                                        && row.texts().stream()
+                                                .anyMatch(text ->
+                                                        CellKind.of(text).isTyped()))
+                                .count();
     }
 
     /** A frame with all rows that the merged cells of its header cover. */
@@ -170,7 +186,7 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
                                         .anyMatch(row -> !row.isBlank(field)
                                                 && row.filled() > 2
                                                 && shape.fit(row).bad() == 0
-                                                && Totals.labelField(row) < 0))
+                                                && Remarks.labelField(row) < 0))
                         || frame.header().isEmpty()
                         || columns.size() <= 2)
                 .findFirst()

@@ -1,7 +1,7 @@
 package io.landfall.engine.layout;
 
 import io.landfall.engine.layout.row.HeaderKey;
-import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.layout.row.Remarks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ final class SideBlocks {
 
     private static List<String> firstCells(SheetHead block) {
         return block.frame().below().stream()
-                .filter(row -> row.filled() > 1 && Totals.labelField(row) < 0)
+                .filter(row -> row.filled() > 1 && Remarks.labelField(row) < 0)
                 .map(row -> row.texts().get(0))
                 .toList();
     }

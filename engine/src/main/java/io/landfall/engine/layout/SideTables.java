@@ -3,7 +3,7 @@ package io.landfall.engine.layout;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
-import io.landfall.engine.layout.row.Totals;
+import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.question.Advice;
 import io.landfall.engine.question.TableQuestions;
 import io.landfall.format.record.Row;
@@ -57,6 +57,7 @@ final class SideTables {
             boolean areSameRows = areSpacers
                     || (!left.isEmpty()
                             && (left.last().equals(right.last())
+                                    || (right.last() < left.last() && hasCell(head, left.last(), field))
                                     || (right.containsAll(left)
                                             && right.headSet(left.last()).size() >= left.size())));
             boolean wantsRight = IntStream.range(field, names.size()).anyMatch(isWanted);
@@ -65,13 +66,20 @@ final class SideTables {
                 continue;
             }
             List<Integer> others = wantsRight ? named.subList(0, i) : named.subList(i, named.size());
-            Advice advice = !wantsRight && right.size() > 2 * left.size() ? Advice.KEEP : Advice.LEAVE_OUT;
+            // Under older contracts, programs rely on the order of the answers.
+            Advice advice = decisions.policy().asksAboutContent() && !wantsRight && right.size() > 2 * left.size()
+                    ? Advice.KEEP
+                    : Advice.LEAVE_OUT;
             if (!isOtherTable(head, others, advice, decisions)) {
                 return head;
             }
             return wantsRight ? head.only(field, names.size(), List.of()) : head.only(0, field, head.margin());
         }
         return head;
+    }
+
+    private static boolean hasCell(SheetHead head, long line, int from) {
+        return head.frame().below().stream().anyMatch(row -> row.line() == line && row.extent() > from);
     }
 
     static boolean isGap(SheetHead head, int left, int right) {
@@ -86,7 +94,7 @@ final class SideTables {
 
     private static NavigableSet<Long> lines(SheetHead head, int from, int to) {
         return head.frame().below().stream()
-                .filter(row -> Totals.labelField(row) < 0
+                .filter(row -> Remarks.labelField(row) < 0
                         && IntStream.range(from, to)
                                         .filter(field -> !row.isBlank(field))
                                         .count()

@@ -20,9 +20,9 @@ import io.landfall.engine.layout.header.DeclaredHead;
 import io.landfall.engine.layout.header.PeriodAbove;
 import io.landfall.engine.layout.header.TextHead;
 import io.landfall.engine.layout.header.TitleParameters;
+import io.landfall.engine.layout.line.BodyReading;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.mark.MarkedSide;
-import io.landfall.engine.layout.row.BodyRows;
 import io.landfall.engine.layout.row.FormRows;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
@@ -31,7 +31,6 @@ import io.landfall.engine.layout.row.RowLengths;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.layout.row.UnitRows;
-import io.landfall.engine.layout.secondlook.SecondLook;
 import io.landfall.engine.layout.secondlook.TitleUnit;
 import io.landfall.engine.layout.secondlook.UnreadValues;
 import io.landfall.engine.layout.spelling.Spellings;
@@ -99,7 +98,7 @@ public final class TableFinder {
 
     /** What the lines below such a frame are. */
     public static Lines lines(Grid body, Frame frame, List<Mark> marks) throws IOException {
-        return SecondLook.sort(
+        return BodyReading.of(
                         body,
                         frame,
                         frame.shape(),
@@ -201,7 +200,7 @@ public final class TableFinder {
                 ? body
                 : withoutLast(body, trailer);
         TitleUnit.check(frame, terms);
-        BodyRows.Sorted sorted = SecondLook.sort(
+        BodyReading sorted = BodyReading.of(
                 records, frame, shape, decisions, sampled, FormLines.kept(records, shape, columns.ofField(), contract));
         sorted.account().above(frame, head.firstLine());
         sorted.account().add(blank);

@@ -43,6 +43,7 @@ public final class WrittenOnce {
         SkippedLines skipped = new SkippedLines(lines.skipped());
         List<Row> rows = frame.below().stream()
                 .filter(row -> row.size() > 1 && !skipped.contains(row.line()))
+                .filter(row -> row.filled() > 1 || CellKind.of(row, 0) != CellKind.NUMBER)
                 .toList();
         List<Integer> fields =
                 among(rows, frame.names()).stream().filter(isRead::test).toList();
@@ -70,8 +71,13 @@ public final class WrittenOnce {
         for (int field = 0; field < width; field++) {
             CellKind kind = CellKind.of(rows.get(0), field);
             BitSet written = table.written(field);
+            // A date to the right of an amount is rather that of its payment, which may be missing.
             boolean isFirstDate = kind == CellKind.TIME && !hasDate;
-            hasDate |= kind == CellKind.TIME;
+            hasDate |= kind == CellKind.TIME
+                    || (kind == CellKind.NUMBER
+                            && field > 0
+                            && (Vocabulary.occursIn(Meaning.MONEY, names.get(field))
+                                    || rows.get(0).text(field).matches(".*\\d[.,]\\d\\d")));
             if (kind != CellKind.EMPTY && table.isOnce(field, names.get(field), written, isFirstDate)) {
                 table.found.add(field);
                 table.begins.or(written);
@@ -86,6 +92,14 @@ public final class WrittenOnce {
         int heads = written.cardinality();
         int blanks = rows.size() - heads;
         boolean isLeading = begins.cardinality() <= 1;
+        if (isFirstDate
+                && blanks > 0
+                && heads > 2
+                && heads >= blanks
+                && written.length() >= rows.size() - 1
+                && areDaysInOrder(field, changes(field, written))) {
+            return true;
+        }
         // Blanks only at the end are rather footers or open items, unless one value stands for the whole table.
         if (blanks < 2
                 || (written.length() == heads && heads > (isLeading ? 1 : 0) && found.isEmpty())
@@ -174,6 +188,7 @@ public final class WrittenOnce {
                     .flatMap(Optional::stream)
                     .toList();
             return days.size() == written.cardinality()
+                    && days.size() > 2
                     && IntStream.range(1, days.size())
                                     .mapToObj(at -> days.get(at).isAfter(days.get(at - 1)))
                                     .distinct()

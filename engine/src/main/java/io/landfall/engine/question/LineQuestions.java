@@ -30,6 +30,8 @@ public final class LineQuestions {
         NAMES,
         HEADINGS,
         BLANK,
+        LISTS,
+        WHOLE,
         PAGES;
 
         private Message text(Message lines) {
@@ -42,6 +44,8 @@ public final class LineQuestions {
                 case NAMES -> Message.of("look.names").with("lines", lines);
                 case HEADINGS -> Message.of("look.headings").with("lines", lines);
                 case BLANK -> Message.of("look.blank").with("lines", lines);
+                case LISTS -> Message.of("look.lists").with("lines", lines);
+                case WHOLE -> Message.of("look.whole").with("lines", lines);
                 case PAGES -> Message.of("printed.pages").with("lines", lines);
             };
         }

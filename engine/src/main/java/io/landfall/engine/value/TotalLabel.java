@@ -40,7 +40,8 @@ public enum TotalLabel {
     }
 
     /** Judges a cell. */
-    public static TotalLabel of(String cell) {
+    public static TotalLabel of(String text) {
+        String cell = withoutFootnote(text);
         if (cell.length() > MAX_LENGTH || !mayHaveLabel(cell)) {
             return NONE;
         }
@@ -58,6 +59,15 @@ public enum TotalLabel {
                         || Vocabulary.is(Meaning.SURE_TOTAL, last)
                 ? POSSIBLE
                 : NONE;
+    }
+
+    /** Without a sign such as {@code \3} or {@code 1)} behind its words. */
+    private static String withoutFootnote(String cell) {
+        int end = cell.length() - (cell.endsWith(")") ? 2 : 1);
+        boolean hasSign = end > 3
+                && Character.isDigit(cell.charAt(end))
+                && (cell.charAt(end - 1) == '\\' || (cell.endsWith(")") && !Character.isDigit(cell.charAt(end - 1))));
+        return hasSign ? cell.substring(0, end) : cell;
     }
 
     /** Rules out most cells without making a string. */

@@ -35,6 +35,9 @@ public record ValuesInText(int example, boolean isOnPurpose) {
     private static final Pattern TIME =
             Pattern.compile("(?=.*" + YEAR + ")(?!.*\\d{4}.*\\d{4})(?:\\d{1,4}\\D{1,2}){2,6}\\d{1,4}\\D?");
     private static final Pattern FLAGGED = Pattern.compile("-?\\d[\\d.,]*+ ?[bdeprsu*†]{1,3}");
+    /** Such as a band of salaries, a month or a tax year. */
+    private static final Pattern RANGE = Pattern.compile("\\d+ ?[-–/] ?\\d+");
+
     private static final Pattern BOUND = Pattern.compile("[<>≤≥]=? ?-?\\d[\\d.,]*");
 
     /** Examines cells without spaces around them. */
@@ -73,6 +76,7 @@ public record ValuesInText(int example, boolean isOnPurpose) {
     private static boolean isValue(String text, boolean isAmount, boolean isTime, boolean countsWhole) {
         return mayBeValue(text)
                 && !text.startsWith("=\"")
+                && !RANGE.matcher(text).matches()
                 && !text.matches("\\d+(?:\\.\\d+){3}")
                 && (FIGURE.matcher(text).matches()
                         || ((isAmount || (countsWhole && !Character.isLetter(text.charAt(0))))

@@ -36,6 +36,8 @@ public final class Vocabulary {
     public enum Meaning {
         TOTAL,
         SURE_TOTAL,
+        SUBTOTAL,
+        TOTAL_IN_NAMES,
         MEAN,
         STATISTIC,
         PART,
@@ -84,6 +86,7 @@ public final class Vocabulary {
         RATIO,
         OFFICE,
         COMPANY,
+        LEGAL_FORM,
         CONTACT,
         REMARK,
         QUANTITY,

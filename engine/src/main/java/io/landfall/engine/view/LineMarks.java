@@ -7,10 +7,10 @@ import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.sheet.Pointing;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Lines;
+import io.landfall.engine.layout.line.MarkedSums;
 import io.landfall.engine.layout.mark.BodyLine;
 import io.landfall.engine.layout.mark.FieldNames;
 import io.landfall.engine.layout.mark.MarkedRows;
-import io.landfall.engine.layout.mark.MarkedSums;
 import io.landfall.engine.layout.mark.Wording;
 import io.landfall.format.record.RowMarks;
 import io.landfall.format.source.UnreadableFileException;
@@ -143,16 +143,13 @@ final class LineMarks {
         if (lines.isEmpty()) {
             return Map.of();
         }
-        MarkedSums sums = new MarkedSums(
-                opened.body(),
-                opened.frame().shape(),
-                lines.get(),
-                rows.summing().keySet());
+        MarkedSums sums =
+                new MarkedSums(opened.body(), opened.frame(), opened.frame().shape(), lines.get(), rows.summing());
         return rows.summing().values().stream()
                 .distinct()
                 .collect(Collectors.toMap(
                         mark -> mark,
-                        mark -> sums.agreeing(rows.summing(), mark).stream()
+                        mark -> sums.agreeing(mark).stream()
                                 .map(FieldNames.of(opened.frame())::name)
                                 .toList()));
     }

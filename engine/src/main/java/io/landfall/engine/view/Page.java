@@ -17,12 +17,12 @@ import io.landfall.engine.layout.header.DeclaredHead;
 import io.landfall.engine.layout.header.Delimiters;
 import io.landfall.engine.layout.header.MarkedText;
 import io.landfall.engine.layout.header.TextHead;
+import io.landfall.engine.layout.line.BodyReading;
 import io.landfall.engine.layout.mark.FieldNames;
 import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.engine.layout.mark.MarkedSide;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.LineAccount;
-import io.landfall.engine.layout.secondlook.SecondLook;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.TextSource;
@@ -55,7 +55,7 @@ record Page(
             Map<String, String> answers) {
         /** Sorts the lines of the body, with the given or else the recommended answers. */
         LineAccount sorted(List<Mark> marks) throws IOException {
-            return SecondLook.sort(
+            return BodyReading.of(
                             body, frame, frame.shape(), assuming(answers, marks), false, FormLines.kept(body, frame))
                     .account();
         }

@@ -10,7 +10,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.recording.TimeBase.Unit;
-import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
@@ -72,10 +72,9 @@ class DraftRecordingTest {
         return TableDraft.of(samples, "runs", "", this::answer).contract();
     }
 
-    private int answer(Message question, List<Message> answers, int preselected) {
-        asked.add(question.code());
-        assertThat(answers).hasSizeGreaterThan(preselected);
-        return preselected;
+    private Optional<Question.Choice> answer(Question question) {
+        asked.add(question.text().code());
+        return Optional.of(question.likeliest());
     }
 
     private Recording recording(String... texts) throws IOException {

@@ -33,7 +33,8 @@ class GuessedHeaderTest {
         ContractDraft draft = Reading.draft(Reading.file("a.csv", Reading.utf8(lines.replace('~', '\n'))));
         assertThat(draft.contract().columns()).extracting(Column::source).containsExactly(headers.split(",", -1));
         assertThat(draft.trial().rows()).isEqualTo(rows);
-        assertThat(draft.waiting()).isEmpty();
+        // One word among two values makes a column text, which is a doubt about its type and not about the header.
+        assertThat(draft.waiting()).map(Object::toString).allMatch(doubt -> doubt.contains("read as text"));
     }
 
     @Test

@@ -142,17 +142,17 @@ class HierarchyTest {
     }
 
     @Test
-    void recommendsKeepingAHighlightedRowWithASumByChance() throws IOException {
+    void keepsAHighlightedRowWithASumByChance() throws IOException {
         WrittenBook book = book("bold", "tea,5,17", ">fig,4,40", ">plum,1,7");
 
-        assertThat(names(Reading.answered(SERIES, book.xlsx(), 0))).isEqualTo("tea fig plum");
+        assertThat(names(Reading.of(SERIES, book))).isEqualTo("tea fig plum");
     }
 
     @Test
-    void asksIfEveryGroupHasOneItem() throws IOException {
+    void leavesOutIndentedGroupsOfOneItem() throws IOException {
         WrittenBook book = book("indent", "tea,2,20", ">green,2,20", "fruit,4,40", ">fig,4,40");
 
-        assertThat(names(Reading.answered(SERIES, book.xlsx(), 0))).isEqualTo("green fig");
+        assertThat(names(Reading.of(SERIES, book))).isEqualTo("green fig");
     }
 
     @Test
@@ -186,6 +186,9 @@ class HierarchyTest {
 
         assertThat(NewProperties.of(contract)).isEmpty();
         assertThat(read.rows()).hasSize(10);
-        assertThat(read.notes()).singleElement().asString().contains("groups of the rows below them: 2 (East)");
+        assertThat(read.notes())
+                .hasSize(2)
+                .anyMatch(note -> note.contains("groups of the rows below them: 2 (East)"))
+                .anyMatch(note -> note.contains("would count twice: lines 2 (East)"));
     }
 }

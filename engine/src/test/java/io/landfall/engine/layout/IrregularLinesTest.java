@@ -37,7 +37,7 @@ class IrregularLinesTest {
     }
 
     @Test
-    void asksAboutSingleTextsBetweenRows() throws IOException {
+    void leavesOutSingleTextsBetweenRows() throws IOException {
         WrittenBook book = new WrittenBook()
                 .sheet("a")
                 .row("shop", "town", "item", "amount")
@@ -47,7 +47,7 @@ class IrregularLinesTest {
                 .row("", "", "Fruit")
                 .row("farm", "Ayr", "figs", 9);
 
-        assertThat(names(Reading.answered(SERIES, book.xlsx(), 0))).isEqualTo("mill quay farm");
+        assertThat(names(Reading.of(SERIES, book))).isEqualTo("mill quay farm");
     }
 
     @Test

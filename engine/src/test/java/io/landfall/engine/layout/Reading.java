@@ -21,6 +21,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,6 +135,28 @@ public record Reading(List<String> rows, long rejected, List<String> notes, Cont
                 contract,
                 content,
                 Map.of(question.id(), question.choices().get(choice).value()));
+    }
+
+    /** Reads a text with the recommended answer to each question that it raises, if any. */
+    public static Reading recommended(DatasetContract contract, String text) throws IOException {
+        return recommended(contract, utf8(text));
+    }
+
+    static Reading recommended(DatasetContract contract, byte[] content) throws IOException {
+        Map<String, String> answers = new HashMap<>();
+        while (true) {
+            try {
+                return of(contract, content, answers);
+            } catch (UnreadableFileException e) {
+                Question question = e.question().orElseThrow(() -> e);
+                if (answers.put(
+                                question.id(),
+                                question.recommended().orElseThrow(() -> e).value())
+                        != null) {
+                    throw e;
+                }
+            }
+        }
     }
 
     public static byte[] zip(Map<String, byte[]> files) throws IOException {

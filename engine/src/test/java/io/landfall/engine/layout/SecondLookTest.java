@@ -43,7 +43,7 @@ class SecondLookTest {
                 TEAS + FRUIT + "\nlast two,24,264.83\nGrowth %,3,4.5\n"
             })
     void recommendsLeavingOutSumsAndDerivedFigures(String body) throws IOException {
-        assertThat(names(Reading.answered(SERIES, HEADER + body, 0))).isEqualTo("green black plum pear fig");
+        assertThat(names(Reading.recommended(SERIES, HEADER + body))).isEqualTo("green black plum pear fig");
     }
 
     @ParameterizedTest
@@ -54,8 +54,8 @@ class SecondLookTest {
                 IntStream.of(amounts).mapToObj(each -> "tea,2," + each + "\n").collect(Collectors.joining());
         String sum = "shop," + 2 * count + "," + IntStream.of(amounts).sum() + "\n";
 
-        assertThat(Reading.answered(SERIES, HEADER + items + sum, 0).rows()).hasSize(count);
-        assertThat(Reading.answered(SERIES, HEADER + sum + items, 0).rows()).hasSize(count);
+        assertThat(Reading.of(SERIES, HEADER + items + sum).rows()).hasSize(count);
+        assertThat(Reading.of(SERIES, HEADER + sum + items).rows()).hasSize(count);
         assertThat(Reading.of(SERIES, HEADER + items + "gold,2,987654321\n").notes())
                 .isEmpty();
     }
@@ -64,13 +64,12 @@ class SecondLookTest {
     void leavesOutTheSumOfASmallGroupBesideLargerOnes() throws IOException {
         String body = GROUPED + "nuts,3,30\npecan,1,10\nalmond,2,20\n";
 
-        assertThat(names(Reading.answered(SERIES, HEADER + body, 0)))
-                .isEqualTo("green black plum pear fig pecan almond");
+        assertThat(names(Reading.of(SERIES, HEADER + body))).isEqualTo("green black plum pear fig pecan almond");
     }
 
     @Test
     void anAnswerHoldsForALongerFileWithAGroupOfOne() throws IOException {
-        Question question = Reading.question(SERIES, HEADER + GROUPED);
+        Question question = Reading.question(SERIES, HEADER + "tea,43,1387.38\n" + TEAS + FRUIT);
         byte[] longer = Reading.utf8(HEADER + "nuts,2,17.5\npecan,2,17.5\n" + GROUPED.repeat(1_000));
 
         assertThat(question.kind().canLast()).isTrue();
@@ -85,8 +84,8 @@ class SecondLookTest {
     void equalItemsAreNoGroupOfOne() throws IOException {
         String text = HEADER + "nuts,2,17.5\npecan,2,17.5\nspice,2,19.8\nmace,1,9.9\nclove,1,9.9\n" + GROUPED;
 
-        assertThat(names(Reading.answered(SERIES, text, 0))).isEqualTo("pecan mace clove green black plum pear fig");
-        assertThat(names(Reading.answered(SERIES, HEADER + GROUPED + "spice,3,29.7\n" + "mace,1,9.9\n".repeat(3), 0)))
+        assertThat(names(Reading.recommended(SERIES, text))).isEqualTo("pecan mace clove green black plum pear fig");
+        assertThat(names(Reading.of(SERIES, HEADER + GROUPED + "spice,3,29.7\n" + "mace,1,9.9\n".repeat(3))))
                 .isEqualTo("green black plum pear fig mace mace mace");
     }
 
@@ -106,7 +105,7 @@ class SecondLookTest {
             Reading read = Reading.of(contract, HEADER + GROUPED);
 
             assertThat(read.rows()).hasSize(7);
-            assertThat(read.notes()).singleElement().asString().contains("count twice: 2 (tea), 5 (fruit)");
+            assertThat(read.notes()).hasSize(2).allMatch(note -> note.contains("2 (tea), 5 (fruit)"));
         }
     }
 
@@ -181,11 +180,11 @@ class SecondLookTest {
     }
 
     @Test
-    void asksAboutABareIntroductionAboveRows() throws IOException {
+    void leavesOutABareIntroductionAboveRows() throws IOException {
         WrittenBook book = sheet(new WrittenBook(), "A", "Stock", 4, 7);
         book.row("of which:").row("fig", 20, 3).row("tea", 9, 50);
 
-        assertThat(names(Reading.answered(SERIES, book.xlsx(), 0))).isEqualTo("n4 n7 fig tea");
+        assertThat(names(Reading.of(SERIES, book))).isEqualTo("n4 n7 fig tea");
     }
 
     @ParameterizedTest

@@ -28,8 +28,7 @@ class TotalsTest {
                 ",,12,1230.75",
                 ",All shops,12,1230.75",
                 ",Summe,,1231",
-                ",Total,4,1230.75",
-                ",Average,4,410.25"
+                ",Total,4,1230.75"
             })
     void leavesOutATotalThatAgrees(String total) throws IOException {
         for (DatasetContract contract : List.of(ASK, RELEASE_1)) {
@@ -63,6 +62,16 @@ class TotalsTest {
 
         assertThat(Reading.answered(SecondLookTest.SERIES, text, 0).rows()).hasSize(32);
         assertThat(Reading.answered(older, text, 1).rows()).hasSize(32);
+    }
+
+    @Test
+    void leavesOutAMeanAndCallsItNoTotal() throws IOException {
+        for (DatasetContract contract : List.of(ASK, RELEASE_1)) {
+            Reading reading = Reading.of(contract, HEADER + BODY + ",Average,4,410.25");
+            assertThat(reading.rows()).isEqualTo(ROWS);
+            assertThat(reading.trial().layout().orElseThrow().tables().get(0).total())
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -78,7 +78,7 @@ class ViewSheetTest {
         assertThat(waiting.roles()).isEqualTo("HDDS");
         assertThat(refused.view().refusal()).isPresent();
         assertThat(refused.roles()).isEqualTo("UU");
-        assertThat(Marked.dataset(drafted(STOCK), text("item,unit,n/fig,kg,1/nut,kg,2x/oat,kg,5"))
+        assertThat(Marked.dataset(drafted(STOCK), text("item,unit,n/fig,kg,1/nut,kg,2,7/oat,kg,5"))
                         .roles())
                 .isEqualTo("HDRD");
     }

@@ -19,15 +19,17 @@ final class GroupColumn {
 
     private final int column;
     private final Map<Integer, Integer> lastLines = new HashMap<>();
+    private final Map<String, String> headings;
     private byte[] name = new byte[0];
     private int lastLine;
 
     private GroupColumn(int column, String spans, Map<String, String> headings) {
         this.column = column;
+        this.headings = headings;
         for (String span : spans.split(",", -1)) {
             String[] ends = span.split("-", -1);
             lastLines.put(Integer.valueOf(ends[0]), Integer.valueOf(ends[1]));
-            if (headings.containsKey(ends[0])) {
+            if (headings.containsKey(ends[0]) && lastLine == 0) {
                 name = headings.get(ends[0]).getBytes(StandardCharsets.UTF_8);
                 lastLine = Integer.parseInt(ends[1]);
             }
@@ -63,10 +65,12 @@ final class GroupColumn {
                 texts.add(text);
             }
         }
-        String joined = texts.stream()
-                .skip(beginsWithNumber && texts.size() > 1 ? 1 : 0)
-                .distinct()
-                .collect(Collectors.joining(" "));
+        String joined = headings.getOrDefault(
+                String.valueOf(line),
+                texts.stream()
+                        .skip(beginsWithNumber && texts.size() > 1 ? 1 : 0)
+                        .distinct()
+                        .collect(Collectors.joining(" ")));
         name = joined.substring(0, Math.min(joined.length(), MAX_NAME_LENGTH)).getBytes(StandardCharsets.UTF_8);
         lastLine = last;
     }

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /**
  * The ways in which people write a table, in the order in which they are applied. Each has a chance in percent among
- * the sheets that it fits. It fits only where a careful person could still tell the true rows from the file alone.
+ * the sheets that it fits. It fits only where a careful person could still find the true rows in the file alone.
  *
  * <p>A file is <em>clean</em> if all its habits are: a person reads it without any doubt. It is a plain list under one
  * line of headers, with spellings that have one meaning. It may have titles above it, notes below it, and one total

@@ -15,7 +15,6 @@ import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.row.RowShape;
-import io.landfall.engine.layout.row.Totals;
 import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.engine.question.ValueQuestions;
 import io.landfall.format.sheet.Sheet;
@@ -213,9 +212,7 @@ public final class ColumnMatch {
     private boolean hasValues(int field) {
         return onSheet.isEmpty()
                 ? shape.kinds().get(field) != CellKind.EMPTY
-                : frame.below().stream()
-                        .anyMatch(row ->
-                                !row.isBlank(field) && !Totals.isCandidate(row, shape) && !Remarks.isLoose(row, shape));
+                : frame.below().stream().anyMatch(row -> !row.isBlank(field) && Remarks.isLikeTheRows(row, shape));
     }
 
     private void noteEqualHeaders() {

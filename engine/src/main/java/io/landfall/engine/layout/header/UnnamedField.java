@@ -22,9 +22,12 @@ final class UnnamedField {
     static Frame settle(Frame frame, List<Column> declared, Decisions decisions) throws UnreadableFileException {
         int width = frame.names().size();
         int widest = frame.below().stream().mapToInt(Row::extent).max().orElse(0);
-        if (!frame.header().isEmpty()
-                && frame.below().size() > 1
-                && frame.below().stream().allMatch(row -> row.extent() > width + 1)) {
+        // Single words between the rows may mark runs.
+        List<Integer> sizes = frame.below().stream()
+                .map(Row::extent)
+                .filter(size -> size > 1 || width < 3)
+                .toList();
+        if (!frame.header().isEmpty() && sizes.size() > 1 && sizes.stream().allMatch(size -> size > width + 1)) {
             return withLastFields(frame, widest, declared, decisions);
         }
         long longer =

@@ -6,8 +6,8 @@ import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.row.RowShape;
-import io.landfall.engine.layout.row.Totals;
 import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.record.Grid;
 import java.io.IOException;
@@ -94,7 +94,7 @@ public final class MarkedBounds {
 
     private boolean isRow(BodyLine line) {
         return (shape.hasTypes() ? shape.fit(line.row()).isData() : line.row().filled() >= Math.min(2, shape.width()))
-                && Totals.labelField(line.row()) < 0;
+                && Remarks.labelField(line.row()) < 0;
     }
 
     private Predicate<BodyLine> test(List<Mark> marks) {
@@ -148,7 +148,7 @@ public final class MarkedBounds {
                 .isEmpty();
         return (closes || start.has(LinePattern.Trait.NUMBERS) || !haveWords(marks))
                         && decisions
-                                .decide(aboutStart(start, unknown.get(), closes), Totals.LEAVE_OUT)
+                                .decide(aboutStart(start, unknown.get(), closes), Decisions.LEAVE_OUT)
                                 .equals(Decisions.KEEP)
                 ? start.number()
                 : 0;
@@ -184,7 +184,7 @@ public final class MarkedBounds {
                             .decide(
                                     LineQuestions.markedEnd(
                                             end.number(), end.row().text(end.first()), whole(end)),
-                                    Totals.LEAVE_OUT)
+                                    Decisions.LEAVE_OUT)
                             .equals(Decisions.KEEP)) {
                 break;
             }

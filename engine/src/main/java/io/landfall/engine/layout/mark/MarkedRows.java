@@ -9,7 +9,6 @@ import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.LineAccount;
-import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.UnitRows;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
@@ -228,14 +227,10 @@ public final class MarkedRows {
         return !groups.isEmpty();
     }
 
-    /** Pins the groups, checks the sums, and notes the marks that could not be applied. */
-    public void finish(Grid body, RowShape shape, LineAccount account, Decisions decisions) throws IOException {
+    /** Pins the groups, and notes the marks that could not be applied. */
+    public void finish(LineAccount account, Decisions decisions) throws IOException {
         if (hasGroups()) {
             groups.pin(account);
-        }
-        if (!summing.isEmpty()) {
-            new MarkedSums(body, shape, account.lines(frame), summing.keySet())
-                    .check(summing, FieldNames.of(frame), decisions);
         }
         rules.stream()
                 .map(Rule::mark)

@@ -1,9 +1,8 @@
 package io.landfall.engine.layout.row;
 
+import io.landfall.engine.value.Rounding;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.WrittenNumber;
-import io.landfall.format.record.CellType;
-import io.landfall.format.record.Row;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
@@ -21,29 +20,17 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
     /** Of one cell that is no number. */
     public static final ColumnSum UNREADABLE = new ColumnSum(BigDecimal.ZERO, BigDecimal.ZERO, 0, 0, 1);
 
-    /** What adding in binary floating point may lose, relative to the sum. */
-    private static final double NOISE = 1e-12;
+    private static final int MAX_PLACES = 4;
 
     /** With one more cell. */
     public ColumnSum plus(String text) {
-        Optional<WrittenNumber> number = WrittenNumber.of(text);
+        Optional<WrittenNumber> number = WrittenNumber.amongFigures(text);
         if (number.isEmpty()) {
             return Vocabulary.isMissing(text) ? this : plus(UNREADABLE);
         }
         BigDecimal point = number.get().value(".").orElseThrow();
         BigDecimal comma = number.get().isAmbiguous() ? number.get().value(",").orElseThrow() : point;
         return plus(new ColumnSum(point, comma, 1, Math.max(point.scale(), comma.scale()), 0));
-    }
-
-    /** With one more cell of a row. A number cell has only one meaning. */
-    public ColumnSum plus(Row row, int field) {
-        CellType type = row.type(field);
-        if (type != CellType.NUMBER) {
-            return type.isFaulty() ? plus(UNREADABLE) : plus(row.text(field));
-        }
-        BigDecimal value = new BigDecimal(row.cells().get(field));
-        return new ColumnSum(
-                withPoint.add(value), withComma.add(value), count + 1, Math.max(scale, value.scale()), unreadable);
     }
 
     /** With further rows. */
@@ -54,16 +41,6 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
                 count + other.count,
                 Math.max(scale, other.scale),
                 unreadable + other.unreadable);
-    }
-
-    /** Of the rows after an earlier state. */
-    public ColumnSum since(ColumnSum earlier) {
-        return new ColumnSum(
-                withPoint.subtract(earlier.withPoint),
-                withComma.subtract(earlier.withComma),
-                count - earlier.count,
-                scale,
-                unreadable - earlier.unreadable);
     }
 
     /** Whether a number is their sum, but for rounding. */
@@ -80,12 +57,11 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
                         || isNear(total.value(",").orElseThrow(), withComma.divide(rows, MathContext.DECIMAL64), 1));
     }
 
-    /** Fractions may be rounded for display, each by half a unit; such errors add up like a random walk. */
     private boolean isNear(BigDecimal written, BigDecimal computed, long terms) {
-        double ofRows = scale == 0 ? 0 : Math.min(terms / 2.0, 1.5 * Math.sqrt((double) terms)) * Math.pow(10, -scale);
+        // The last digits of an unrounded sum are those of binary floating point.
+        int places = computed.abs().doubleValue() < 1 ? written.scale() : Math.min(written.scale(), MAX_PLACES);
+        double unit = Math.pow(10, -Math.max(scale, places));
         return written.subtract(computed).abs().doubleValue()
-                <= ofRows
-                        + 0.5 * Math.pow(10, -written.scale())
-                        + NOISE * computed.abs().doubleValue();
+                <= Rounding.tolerance(computed.doubleValue(), terms, unit, Math.pow(10, -places));
     }
 }

@@ -14,19 +14,17 @@ public final class FormRows {
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,6}\\.?");
 
-    private final Frame frame;
     private final RowShape shape;
     private final boolean isNumbered;
 
-    FormRows(Frame frame, RowShape shape) {
-        this.frame = frame;
+    public FormRows(Frame frame, RowShape shape) {
         this.shape = shape;
         String first = frame.names().isEmpty() ? "" : frame.names().get(0);
         this.isNumbered = shape.used() > 2 && (first.equals("#") || Vocabulary.occursIn(Meaning.ITEM, first));
     }
 
     /** Whether a row has only formulas that give nothing or carry a balance on, or only the next running number. */
-    boolean isSpare(Row row, Optional<Row> previous) {
+    public boolean isSpare(Row row, Optional<Row> previous) {
         if (!(row.cells() instanceof TypedCells cells)) {
             return false;
         }
@@ -60,7 +58,7 @@ public final class FormRows {
     }
 
     /** Whether a row has cells only under no header. */
-    boolean isBeside(Row row) {
+    public static boolean isBeside(Row row, Frame frame, RowShape shape) {
         if (!row.isOfSheet() || frame.header().isEmpty()) {
             return false;
         }
@@ -87,6 +85,7 @@ public final class FormRows {
                     && remarks.subList(at + 1, at + 3).stream()
                             .allMatch(row -> row.filled() == names.filled()
                                     && row.extent() == names.extent()
+                                    && isBelow(row, names)
                                     && hasNumber(row))) {
                 return Optional.of(names);
             }
@@ -94,7 +93,17 @@ public final class FormRows {
         return Optional.empty();
     }
 
-    private static boolean hasNumber(Row row) {
+    /** Whether most cells of a row have one of some names above them. The lines of a letterhead have theirs anywhere. */
+    public static boolean isBelow(Row row, Row names) {
+        long unnamed = IntStream.range(0, row.size())
+                .filter(field -> !row.isBlank(field) && names.isBlank(field))
+                .count();
+        return 4 * unnamed <= row.filled()
+                || (unnamed == 1 && names.isBlank(0) && !row.isBlank(0))
+                || names.filled() > 3;
+    }
+
+    public static boolean hasNumber(Row row) {
         return IntStream.range(0, row.size()).anyMatch(field -> CellKind.of(row, field) == CellKind.NUMBER);
     }
 }

@@ -35,23 +35,30 @@ public final class LineAccount {
 
     /** Leaves a record of the body out. */
     public void skip(Row row, Kind kind) throws UnreadableFileException {
-        count(row, kind);
+        example(row, kind);
+        skip(row.line(), kind);
+    }
+
+    /** The same by its line. Its kind needs an {@link #example} to get a note. */
+    public void skip(long line, Kind kind) throws UnreadableFileException {
+        add(new LeftOut(kind, 1, List.of(line)));
         if (kind == Kind.SUBTOTAL || kind == Kind.TOTAL || kind == Kind.GROUP_HEADING) {
-            sumsAndGroups.computeIfAbsent(kind, any -> new HashSet<>()).add(row.line());
+            sumsAndGroups.computeIfAbsent(kind, any -> new HashSet<>()).add(line);
         }
-        extend(skipped, row);
+        extend(skipped, line);
     }
 
     /** Makes a record a part of the row above. The ledger counts it among the remarks. */
     public void join(Row row) throws UnreadableFileException {
         joined = both(joined, new LeftOut(Kind.FOOTER, 1, List.of(row.line())));
-        extend(skipped, row);
-        extend(continued, row);
+        extend(skipped, row.line());
+        extend(continued, row.line());
     }
 
-    private static void extend(NavigableMap<Long, Long> runs, Row row) throws UnreadableFileException {
-        Map.Entry<Long, Long> run = runs.floorEntry(row.line());
-        runs.put(run != null && run.getValue() == row.line() - 1 ? run.getKey() : Long.valueOf(row.line()), row.line());
+    private static void extend(NavigableMap<Long, Long> runs, long line) throws UnreadableFileException {
+        Map.Entry<Long, Long> run = runs.floorEntry(line);
+        Long end = runs.remove(line + 1);
+        runs.put(run != null && run.getValue() == line - 1 ? run.getKey() : line, end == null ? line : end);
         if (runs.size() > MAX_RUNS) {
             throw new UnreadableFileException(
                     "too-many-remarks", Message.of("reading.many-remarks").with("max", MAX_RUNS));
@@ -60,6 +67,11 @@ public final class LineAccount {
 
     private void count(Row row, Kind kind) {
         add(new LeftOut(kind, 1, List.of(row.line())));
+        example(row, kind);
+    }
+
+    /** Shows a record in the note on its kind, unless an earlier one is shown. */
+    public void example(Row row, Kind kind) {
         examples.computeIfAbsent(kind, any -> kind == Kind.BLANK ? "" : Decisions.shown(String.join(" ", row.texts())));
     }
 

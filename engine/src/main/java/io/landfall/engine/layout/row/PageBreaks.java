@@ -173,7 +173,7 @@ public final class PageBreaks {
                 && !shape.numbers(row).isEmpty()
                 && !(titles.contains(Vocabulary.wordsOf(text)) && hasPageNumber(text))
                 && !NUMBER.matcher(text).matches()) {
-            return Totals.labelField(row) >= 0 ? Role.TOTAL : Role.DATA;
+            return Remarks.labelField(row) >= 0 ? Role.TOTAL : Role.DATA;
         }
         Matcher page = NUMBER.matcher(text);
         if (page.find()) {
@@ -210,7 +210,7 @@ public final class PageBreaks {
     private static boolean isPlainCarry(Seen seen) {
         String words = Vocabulary.wordsOf(text(seen.row()));
         return seen.role() == Role.CARRIED
-                && (Totals.labelField(seen.row()) >= 0
+                && (Remarks.labelField(seen.row()) >= 0
                         || hasPageNumber(text(seen.row()))
                         || Vocabulary.of(Meaning.CARRIED).stream()
                                 .anyMatch(phrase ->

@@ -4,9 +4,11 @@ import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/** Recognises lines that are written for the reader: rules, headings and footnotes. When in doubt a line is data. */
+/** Recognises what is written for the reader: rules, labels of totals, balances and footnotes. */
 public final class Remarks {
     private static final Pattern MARK = Pattern.compile("[*#†©¹²³]|//|\\(?\\d\\) |\\[\\d] |\\(\\d+ \\p{L}");
 
@@ -32,41 +34,71 @@ public final class Remarks {
         return isLong;
     }
 
-    /** Whether a row that is not blank lacks what rows of data have. */
-    public static boolean isLoose(Row row, RowShape shape) {
-        if (shape.used() < 2 || row.size() == 0) {
-            return false;
-        }
-        int filled = row.filled();
-        if (filled >= shape.used() && shape.hasValue(row)) {
-            return false;
-        }
-        if (row.isBanner() && shape.used() > 2) {
-            return true;
-        }
-        if (filled < shape.used()
-                && (row.text(0).endsWith(":") || (row.size() < shape.width() && filled <= 2 && isMarked(row)))) {
-            return true;
-        }
-        if (2 * filled <= shape.used()
-                && shape.kinds().get(0).isTyped()
-                && shape.fit(row).good() == 0
-                && CellKind.of(row.text(0)) == CellKind.TEXT) {
-            return true;
-        }
-        return shape.hasTypes()
-                ? !shape.hasValue(row) && (filled < shape.used() || isMarked(row))
-                : filled == 1 || (row.size() < shape.width() && isMarked(row));
+    /** Whether a row has values, most of the cells that identify the others, and no sign of a total. */
+    public static boolean isLikeTheRows(Row row, RowShape shape) {
+        long named = shape.identifying().stream()
+                .filter(field -> identifies(row, field))
+                .count();
+        return (named > 1 || named == shape.identifying().size())
+                && !row.hasSum()
+                && labelField(row) < 0
+                && (shape.hasTypes()
+                        ? shape.hasValue(row) || row.filled() >= shape.used()
+                        : row.filled() > 1 || shape.used() < 2)
+                && !(row.isBanner() || (isLabelled(row) && row.filled() < shape.used()));
     }
 
-    /** Whether a row is the balance that a statement opens or closes with. */
-    static boolean isBalance(Row row, RowShape shape) {
-        return Totals.lacksIdentity(row, shape)
-                && Vocabulary.starts(Meaning.BALANCE, row.texts().get(0));
+    /** Whether a line begins with a name and a colon, as a setting does. */
+    public static boolean isLabelled(Row row) {
+        return row.text(0).endsWith(":");
+    }
+
+    /** The field with the label of a total, or -1. */
+    public static int labelField(Row row) {
+        int found = -1;
+        for (int field = 0; field < row.size(); field++) {
+            TotalLabel label =
+                    row.type(field).isWritten() ? TotalLabel.of(row.cells().get(field)) : TotalLabel.NONE;
+            if (label == TotalLabel.SURE) {
+                return field;
+            }
+            found = found < 0 && label == TotalLabel.POSSIBLE ? field : found;
+        }
+        return found;
+    }
+
+    /** Whether a cell says what its row is about. Forms put a dash or a cross where a total has no value. */
+    public static boolean identifies(Row row, int field) {
+        if (!row.type(field).isWritten()) {
+            return true;
+        }
+        String text = row.text(field);
+        return text.length() > 1 || !"-–—xXхХ×".contains(text);
+    }
+
+    /** Whether a row is called like the balance that a statement opens or closes with. */
+    public static boolean isBalance(Row row) {
+        return row.texts().stream().limit(2).anyMatch(text -> Vocabulary.starts(Meaning.BALANCE, text));
+    }
+
+    /** Whether dated rows name their side of an account. A debit has the sum of its credits, and is a row. */
+    public static boolean isJournal(Frame frame, RowShape shape) {
+        return shape.kinds().contains(CellKind.TIME)
+                && IntStream.range(0, shape.width()).anyMatch(field -> hasSides(frame.below(), field));
+    }
+
+    private static boolean hasSides(List<Row> rows, int field) {
+        List<String> texts = rows.stream()
+                .map(row -> row.text(field))
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .limit(3)
+                .toList();
+        return texts.size() == 2 && texts.stream().allMatch(text -> Vocabulary.is(Meaning.SIDE, text));
     }
 
     /** Whether a row begins as footnotes do. */
-    static boolean isMarked(Row row) {
+    public static boolean isMarked(Row row) {
         String text = row.texts().get(0);
         return MARK.matcher(text).lookingAt()
                 || (row.filled() == 1 && NUMBERED.matcher(text).matches())
@@ -78,7 +110,7 @@ public final class Remarks {
     }
 
     /** Whether a row resembles a numbered footnote only as the rows of its table do. */
-    static boolean isNumberedItem(Row row, Frame frame) {
+    public static boolean isNumberedItem(Row row, Frame frame) {
         return NUMBERED.matcher(row.text(0)).matches()
                 && !MARK.matcher(row.text(0)).lookingAt()
                 && frame.below().stream()
@@ -89,25 +121,5 @@ public final class Remarks {
     /** Whether a loose row could be stored: it is complete, and has no words in place of values. */
     static boolean couldBeData(Row row, RowShape shape) {
         return row.size() >= shape.width() && shape.fit(row).bad() == 0;
-    }
-
-    /**
-     * Whether a loose row below the last row of data begins a footer.
-     *
-     * @param isApart whether a blank line, a rule or a total is above it
-     */
-    static boolean beginsFooter(Row row, RowShape shape, boolean isApart) {
-        String text = row.texts().get(0);
-        int words = Vocabulary.wordsOf(text).split(" ", -1).length;
-        if (row.isBanner() || (row.isOfSheet() && isApart && (shape.hasTypes() || isMarked(row)))) {
-            return true;
-        }
-        if (couldBeData(row, shape)) {
-            return row.filled() <= 2
-                    && (isApart ? isMarked(row) || words >= 3 : shape.hasTypes() && isMarked(row) && row.filled() == 1);
-        }
-        boolean isProse =
-                words >= 2 && (shape.kinds().get(0).isTyped() || (row.ended() && row.filled() == 1 && words >= 4));
-        return isApart || isMarked(row) || isProse;
     }
 }

@@ -17,13 +17,14 @@ import java.util.stream.IntStream;
  *
  * @param kinds for each field
  * @param identifying the fields that say what a row is about: no numbers, and mostly filled
+ * @param sparse the fields that most rows leave empty
  * @param used the number of fields with values
  */
-public record RowShape(List<CellKind> kinds, List<Integer> identifying, int used) {
+public record RowShape(List<CellKind> kinds, List<Integer> identifying, Set<Integer> sparse, int used) {
     private static final int MAX_EXAMPLES = 60;
 
-    RowShape(List<CellKind> kinds, List<Integer> identifying) {
-        this(kinds, identifying, kinds.size() - Collections.frequency(kinds, CellKind.EMPTY));
+    RowShape(List<CellKind> kinds, List<Integer> identifying, Set<Integer> sparse) {
+        this(kinds, identifying, sparse, kinds.size() - Collections.frequency(kinds, CellKind.EMPTY));
     }
 
     /**
@@ -46,10 +47,11 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, int used
     public static RowShape of(List<Row> rows, int width) {
         List<CellKind> kinds = new ArrayList<>();
         List<Integer> identifying = new ArrayList<>();
+        Set<Integer> sparse = new TreeSet<>();
         List<Row> examples = spread(
                 rows.stream().filter(row -> row.filled() >= Math.min(2, width)).toList());
         List<Row> unlabelled =
-                examples.stream().filter(row -> Totals.labelField(row) < 0).toList();
+                examples.stream().filter(row -> Remarks.labelField(row) < 0).toList();
         examples = 2 * unlabelled.size() < examples.size() ? examples : unlabelled;
         for (int field = 0; field < width; field++) {
             int numbers = 0;
@@ -63,11 +65,13 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, int used
             }
             CellKind typed = times > numbers ? CellKind.TIME : CellKind.NUMBER;
             kinds.add(filled == 0 ? CellKind.EMPTY : 2 * Math.max(numbers, times) >= filled ? typed : CellKind.TEXT);
-            if (kinds.get(field) != CellKind.NUMBER && 2 * filled > examples.size()) {
+            if (2 * filled <= examples.size()) {
+                sparse.add(field);
+            } else if (kinds.get(field) != CellKind.NUMBER) {
                 identifying.add(field);
             }
         }
-        return new RowShape(kinds, identifying);
+        return new RowShape(kinds, identifying, sparse);
     }
 
     public static List<Row> spread(List<Row> rows) {
@@ -87,12 +91,15 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, int used
                         field, CellKind.of(columns.get(columnOfField[field]).type()));
                 if (declared.get(field) == CellKind.NUMBER) {
                     naming.remove(field);
+                } else if (kinds.get(field) == CellKind.NUMBER && sparse.contains(field)) {
+                    // Sums may have a column of their own, in which a draft saw no value.
+                    declared.set(field, declared.get(field) == CellKind.TEXT ? CellKind.NUMBER : declared.get(field));
                 } else if (kinds.get(field) == CellKind.NUMBER) {
                     naming.add(field);
                 }
             }
         }
-        return new RowShape(declared, List.copyOf(naming));
+        return new RowShape(declared, List.copyOf(naming), sparse);
     }
 
     public int width() {
@@ -124,7 +131,7 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, int used
     }
 
     /** Whether a row has something like a value in a field of numbers or times. It may be a wrong one. */
-    boolean hasValue(Row row) {
+    public boolean hasValue(Row row) {
         for (int field = 0; field < Math.min(width(), row.size()); field++) {
             if (!kinds.get(field).isTyped()) {
                 continue;
@@ -148,7 +155,7 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, int used
         SortedMap<Integer, String> numbers = new TreeMap<>();
         for (int field = 0; field < width(); field++) {
             if (kinds.get(field) == CellKind.NUMBER
-                    && WrittenNumber.of(row.text(field)).isPresent()) {
+                    && WrittenNumber.amongFigures(row.text(field)).isPresent()) {
                 numbers.put(field, row.text(field));
             }
         }

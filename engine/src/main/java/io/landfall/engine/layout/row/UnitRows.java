@@ -11,7 +11,11 @@ import java.util.stream.IntStream;
 public final class UnitRows {
     private static final int MAX_ROWS = 3;
     private static final int MAX_UNIT_LENGTH = 16;
-    private static final Pattern COLUMN_NUMBER = Pattern.compile("[(\\[]?([1-9]\\d{0,4})[)\\]]?");
+    private static final Pattern COLUMN_NUMBER = Pattern.compile("[(\\[]?([1-9]\\d{0,4})(\\p{Ll}?)[)\\]]?");
+
+    private static final Pattern SCALE = Pattern.compile("\\((1([,. ]000)+( .*)?|\\p{Ll}{3}.*|\\p{Lu}\\p{Ll}{2}.*)\\)");
+    private static final int FIRST_YEAR = 1900;
+    private static final int LAST_YEAR = 2100;
 
     /** Statistical forms give letters to the columns that name a row. */
     private static final List<String> LETTERS = List.of("А", "Б", "В", "Г");
@@ -31,6 +35,9 @@ public final class UnitRows {
         if (isNumbering(row)) {
             return shape.identifying().stream().anyMatch(field -> !row.isBlank(field))
                     && (shape.hasTypes() || row.isOfSheet());
+        }
+        if (hasOnlyScales(row, shape)) {
+            return true;
         }
         int known = 0;
         int unknown = 0;
@@ -62,11 +69,23 @@ public final class UnitRows {
                         && row.text(shape.identifying().get(0)).isEmpty());
     }
 
+    /** Whether several fields of numbers have units in brackets, of which some read as numbers: {@code (1,000)}. */
+    private static boolean hasOnlyScales(Row row, RowShape shape) {
+        List<String> cells = IntStream.range(0, shape.width())
+                .filter(field -> shape.kinds().get(field) == CellKind.NUMBER && !row.isBlank(field))
+                .mapToObj(row::text)
+                .toList();
+        return cells.size() > 1
+                && cells.stream().allMatch(text -> SCALE.matcher(text).matches());
+    }
+
+    public static boolean isYear(double number) {
+        return number >= FIRST_YEAR && number <= LAST_YEAR && number == Math.rint(number);
+    }
+
     /** Whether a row is 1, 2, 3 and so on. */
     public static boolean isNumbering(Row row) {
-        List<String> cells = row.isOfSheet()
-                ? row.texts()
-                : IntStream.range(0, row.extent()).mapToObj(row::text).toList();
+        List<String> cells = row.texts();
         int letters = (int) IntStream.range(0, Math.min(cells.size(), LETTERS.size()))
                 .takeWhile(field -> cells.get(field).equals(LETTERS.get(field)))
                 .count();
@@ -76,7 +95,9 @@ public final class UnitRows {
         for (String cell : cells.subList(letters, cells.size())) {
             Matcher digits = COLUMN_NUMBER.matcher(cell);
             int number = digits.matches() ? Integer.parseInt(digits.group(1)) : 0;
-            if (number <= last || number > last + (last == 0 ? 1 : maxStep)) {
+            // A column that was added later has a letter, as in 1, 1a, 2.
+            if (number < last + (number > 0 && !digits.group(2).isEmpty() ? 0 : 1)
+                    || number > last + (last == 0 ? 1 : maxStep)) {
                 return false;
             }
             last = number;

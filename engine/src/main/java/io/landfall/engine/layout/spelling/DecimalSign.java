@@ -20,6 +20,8 @@ public final class DecimalSign {
     private final Set<String> ofFile = new TreeSet<>();
     private final boolean prefersPoint;
     private final boolean commasPartThousands;
+    private final boolean pointsMayPartThousands;
+    private final boolean hasWholes;
     private final String scope;
     private final Decisions decisions;
 
@@ -35,6 +37,9 @@ public final class DecimalSign {
                 .forEach(ofFile::add);
         this.prefersPoint = prefersPoint;
         this.commasPartThousands = columns.stream().anyMatch(NumberEvidence::goesOnFromHundreds);
+        boolean asks = decisions.policy().grows() && ofFile.isEmpty();
+        this.hasWholes = asks && columns.stream().anyMatch(column -> column.hasPointsBesideWholes(1));
+        this.pointsMayPartThousands = asks && columns.stream().anyMatch(column -> column.hasPointsBesideWholes(3));
         this.scope = scope;
         this.decisions = decisions;
     }
@@ -57,7 +62,9 @@ public final class DecimalSign {
             if (!declared.isEmpty()) {
                 return declared;
             }
-            if (prefersPoint && ofFile.isEmpty() && (commasPartThousands || !example.contains(","))) {
+            if (prefersPoint
+                    && ofFile.isEmpty()
+                    && (commasPartThousands || !(example.contains(",") || pointsMayPartThousands))) {
                 return ".";
             }
         }
@@ -78,8 +85,9 @@ public final class DecimalSign {
 
     private Question question(String header, String example) {
         WrittenNumber number = WrittenNumber.of(example).orElseThrow();
-        boolean isPointFirst =
-                prefersPoint || !(example.contains(",") || decisions.policy().neverWaits());
+        boolean isPointFirst = !(hasWholes && example.contains("."))
+                && (prefersPoint
+                        || !(example.contains(",") || decisions.policy().neverWaits()));
         Map<String, BigDecimal> values = new LinkedHashMap<>();
         for (String sign : isPointFirst ? List.of(".", ",") : List.of(",", ".")) {
             values.put(sign, number.value(sign).orElseThrow());

@@ -94,6 +94,14 @@ public final class NumberEvidence {
         return hundreds > 1 && ambiguousCount > 1 && ambiguous.contains(",");
     }
 
+    /** The same with a point, as in {@code 1.416}; fractions would not all have three digits or none. */
+    boolean hasPointsBesideWholes(int least) {
+        return ambiguous.contains(".")
+                && ambiguousCount >= least
+                && all - ambiguousCount >= least
+                && points + commas == 0;
+    }
+
     /** Whether both separators are common. */
     boolean isMixed() {
         return points + commas > 0 && decimal().isEmpty();

@@ -1,0 +1,95 @@
+package io.landfall.engine.layout.line;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/** A record of a body that is not blank, with its signs and its role in the reading so far. */
+final class Line {
+    /** Its place among the lines of the body, from 0. */
+    final int index;
+
+    /** Its line in the file. */
+    final long number;
+
+    final Set<Sign> signs = EnumSet.of(Sign.ANY);
+
+    /** Equal for lines with the same filled cells, indent and type. */
+    int look;
+
+    /** Equal for lines whose last identifying cell is equal. */
+    int name;
+
+    /** Its level in the outline, and its indent. */
+    int depth;
+
+    /** Whether it begins with "of which". */
+    boolean namesPart;
+
+    boolean beginsInLowerCase;
+
+    /** What the arithmetic adds to the odds of a sum. */
+    double evidence;
+
+    boolean isProven;
+    Role role = Role.ROW;
+
+    /** The odds that it is no row, in the best reading against the best with the opposite, as a power of ten. */
+    double margin;
+
+    /** Whether the contract, a mark, an answer or a fact has given it its role. */
+    boolean isFixed;
+
+    Line(int index, long number) {
+        this.index = index;
+        this.number = number;
+    }
+
+    boolean has(Sign sign) {
+        return signs.contains(sign);
+    }
+
+    boolean hasAny(Sign... some) {
+        for (Sign sign : some) {
+            if (signs.contains(sign)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void set(Sign sign, boolean holds) {
+        if (holds) {
+            signs.add(sign);
+        } else {
+            signs.remove(sign);
+        }
+    }
+
+    /** The odds of a role against that of a row, by this line alone. */
+    double odds(Role other) {
+        double odds = other == Role.SUM ? evidence : 0;
+        for (Sign sign : signs) {
+            odds += sign.weight(other);
+        }
+        return odds;
+    }
+
+    void fix(Role given) {
+        role = given;
+        isFixed = true;
+    }
+
+    boolean isRow() {
+        return role == Role.ROW;
+    }
+
+    /** Whether words or a formula say that it is a total. */
+    boolean isLabelled() {
+        return hasAny(Sign.TOTAL_WORD, Sign.TOTAL_AMONG_WORDS, Sign.SUM_FORMULA);
+    }
+
+    /** Whether its cells are those of an ordinary row. */
+    boolean isUsual() {
+        return has(Sign.VALUES) && hasAny(Sign.NAMED, Sign.CONTINUES) && !isLabelled() && !has(Sign.STATISTIC_WORD);
+    }
+}

@@ -1,0 +1,177 @@
+package io.landfall.engine.layout.line;
+
+import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.sum.Clues;
+import io.landfall.engine.layout.sum.Figures;
+import io.landfall.engine.value.RowLabels;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Gives each line the signs of its place among the others. They do not depend on any reading, and are given once. */
+final class Places {
+    /** The most lines with figures that stand apart at the end of a table. */
+    static final int MAX_LAST_BLOCK = 4;
+
+    private static final int EXAMPLES_OF_CASE = 20;
+
+    private final Body body;
+    private final List<Line> lines;
+    private final Figures figures;
+
+    private Places(Body body) {
+        this.body = body;
+        this.lines = body.lines;
+        this.figures = body.figures;
+    }
+
+    static void sign(Body body) {
+        Places places = new Places(body);
+        places.dropUsualGapsInNames();
+        places.dropUsualLooks();
+        body.lines.forEach(places::compareWithNeighbours);
+        Statistics.signWords(body);
+        places.signEnds();
+        places.signBelowTable();
+    }
+
+    /** What most lines lack sets none of them apart. */
+    private void dropUsualGapsInNames() {
+        boolean areContinued = body.count(Sign.CONTINUES) >= Math.max(2, lines.size() / 8);
+        List<Line> lacking = body.where(line -> line.has(Sign.LACKS_NAMES) && !line.isLabelled());
+        boolean areMost = !areContinued && 5L * lacking.size() > 3 * body.count(Sign.VALUES);
+        for (Line line : lacking) {
+            line.set(Sign.CONTINUES, line.has(Sign.CONTINUES) && areContinued);
+            line.set(Sign.LACKS_NAMES, !line.has(Sign.CONTINUES));
+            if (areMost) {
+                line.signs.removeAll(Set.of(Sign.LACKS_NAMES, Sign.NO_NAME));
+                line.set(Sign.NAMED, true);
+            }
+        }
+    }
+
+    /** Nor does what most lines have. */
+    private void dropUsualLooks() {
+        int all = lines.size();
+        boolean areBold = 10 * body.count(Sign.BOLD) > 7L * all;
+        boolean areSpaced = 2 * body.count(Sign.AFTER_GAP) > all && all > 4;
+        boolean areLone = 20 * body.count(Sign.LONE) > 9L * all && all > 2 * body.count(Sign.NOTE_MARK) + 4;
+        boolean areCapitals = body.frame.below().stream()
+                .limit(EXAMPLES_OF_CASE)
+                .flatMap(row -> row.texts().stream())
+                .allMatch(text -> text.chars().noneMatch(Character::isLowerCase));
+        int lastUsual = all - 1;
+        while (lastUsual >= 0 && !lines.get(lastUsual).isUsual()) {
+            lastUsual--;
+        }
+        for (Line line : lines) {
+            line.set(Sign.BOLD, line.has(Sign.BOLD) && !areBold);
+            line.set(Sign.AFTER_GAP, line.has(Sign.AFTER_GAP) && !(areSpaced && line.index <= lastUsual));
+            line.set(Sign.CAPITALS, line.has(Sign.CAPITALS) && !areCapitals);
+            line.set(Sign.COMMON, areLone && line.has(Sign.LONE) && line.index < lastUsual);
+        }
+    }
+
+    private void compareWithNeighbours(Line line) {
+        Line below = lines.get(Math.min(lines.size() - 1, line.index + 1));
+        line.set(Sign.PARENT, below.depth > line.depth);
+        if (line.has(Sign.PARENT) && line.has(Sign.BOLD)) {
+            line.set(Sign.OWN_COLUMNS, body.hasAmount(line) && body.hasAmount(below) && !shareAColumn(line, below));
+            // Such heads are alike whatever cells they fill.
+            line.look = List.of(line.depth, line.has(Sign.VALUES)).hashCode();
+        }
+        if (below != line && below.namesPart && below.has(Sign.VALUES)) {
+            line.set(Sign.ABOVE_ITS_PART, line.isUsual() && !line.has(Sign.BOLD));
+        }
+        if (line.has(Sign.NO_VALUES)) {
+            compareWords(line, lines.get(Math.max(0, line.index - 1)), below);
+        }
+    }
+
+    private boolean shareAColumn(Line one, Line other) {
+        return IntStream.range(0, figures.columns())
+                .anyMatch(
+                        column -> Math.abs(figures.value(one.index, column) * figures.value(other.index, column)) > 0);
+    }
+
+    private void compareWords(Line line, Line above, Line below) {
+        boolean isAmongRows =
+                above.isUsual() && !line.hasAny(Sign.AFTER_GAP, Sign.AT_START, Sign.NOTE_MARK, Sign.ABOVE_HEADER);
+        boolean isAsDeep = line.depth > 0 && above.depth == line.depth && below.depth <= line.depth;
+        boolean isPlainProse =
+                line.has(Sign.LONE) && line.has(Sign.PROSE) && !line.hasAny(Sign.COLON, Sign.BOLD, Sign.BANNER);
+        // Several rows in lower case are rather the items of a group.
+        boolean goesOn = below.isUsual()
+                && below.beginsInLowerCase
+                && !below.namesPart
+                && (line.index + 2 >= lines.size() || !lines.get(line.index + 2).beginsInLowerCase);
+        line.set(Sign.STRAY, line.has(Sign.STRAY) && isAmongRows && !line.has(Sign.PROSE));
+        line.set(Sign.CHILD, isAmongRows && isAsDeep && !line.has(Sign.BOLD));
+        line.set(Sign.OPENS_LABEL, isPlainProse && goesOn);
+        line.set(Sign.AT_START, line.has(Sign.AT_START) || (above.has(Sign.AT_START) && above.has(Sign.NO_VALUES)));
+    }
+
+    private void signEnds() {
+        List<Line> amounts = body.where(line -> body.hasAmount(line) && (line.isRow() || !line.isFixed));
+        if (amounts.size() < 2) {
+            return;
+        }
+        for (int from = amounts.size() - 1; from >= Math.max(2, amounts.size() - MAX_LAST_BLOCK); from--) {
+            List<Line> block = amounts.subList(from, amounts.size());
+            if (block.get(0).has(Sign.AFTER_GAP)
+                    && block.stream().anyMatch(line -> line.hasAny(Sign.LACKS_NAMES, Sign.STATISTIC_WORD))
+                    && block.stream().filter(Line::isUsual).count() <= 1) {
+                block.forEach(line -> line.set(Sign.APART_AT_END, true));
+            }
+        }
+        List<Line> first = amounts.stream()
+                .limit(RowLabels.MAX_IN_ORDER)
+                .filter(body::holds)
+                .toList();
+        amounts.get(0).set(Sign.ABOVE_ORDER, isAboveOrder(first) && !isLow(first));
+        for (Line end : List.of(amounts.get(0), amounts.get(amounts.size() - 1))) {
+            end.set(Sign.AT_END, end.odds(Role.SUM) - Clues.PRIOR >= Clues.HINTED);
+        }
+    }
+
+    private boolean isAboveOrder(List<Line> first) {
+        return !body.shape.kinds().contains(CellKind.TIME)
+                && RowLabels.isAboveOrder(first.stream().map(body::label).toList())
+                && first.get(0).isUsual();
+    }
+
+    /** Whether the first line is in the lowest quarter of each column, as no total or mean is. */
+    private boolean isLow(List<Line> first) {
+        return IntStream.range(0, figures.columns()).allMatch(column -> {
+            double own = figures.value(first.get(0).index, column);
+            long lower = first.stream()
+                    .filter(line -> figures.value(line.index, column) < own)
+                    .count();
+            return 4 * lower < first.size();
+        });
+    }
+
+    /** Finds the first gap below which most figures lack their names, and no line is filled as a row above the gap is. */
+    private void signBelowTable() {
+        if (lines.stream().noneMatch(line -> line.has(Sign.AFTER_GAP))) {
+            return;
+        }
+        Map<Integer, Integer> firstOfLook = new HashMap<>();
+        lines.stream().filter(Line::isUsual).forEach(line -> firstOfLook.putIfAbsent(line.look, line.index));
+        int firstRow = firstOfLook.values().stream().min(Integer::compare).orElse(lines.size());
+        int from = lines.size();
+        int earliest = lines.size();
+        int usual = 0;
+        int lacking = 0;
+        for (int at = lines.size() - 1; at > firstRow + 2; at--) {
+            Line line = lines.get(at);
+            earliest = Math.min(earliest, line.isUsual() ? firstOfLook.getOrDefault(line.look, at) : at);
+            usual += line.isUsual() ? 1 : 0;
+            lacking += line.has(Sign.LACKS_NAMES) && !line.isLabelled() ? 1 : 0;
+            from = earliest >= at && line.has(Sign.AFTER_GAP) && lacking > 2 * usual + 1 ? at : from;
+        }
+        lines.subList(from, lines.size()).forEach(line -> line.set(Sign.BELOW_TABLE, !line.isLabelled()));
+    }
+}

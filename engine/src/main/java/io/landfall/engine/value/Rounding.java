@@ -1,0 +1,29 @@
+package io.landfall.engine.value;
+
+/** The one tolerance between a sum as it is written and the sum of its written parts. */
+public final class Rounding {
+    /** What adding in binary floating point may lose, relative to the sum. */
+    private static final double NOISE = 1e-12;
+
+    /** Whole numbers are counts, which are exact, unless there are few and they are as large as those of a statistical table. */
+    private static final int MIN_ROUNDED_SUM = 200;
+
+    private static final int MIN_ROUNDED_MEAN = 20;
+    private static final int MAX_ROUNDED_PARTS = 300;
+
+    private Rounding() {}
+
+    /**
+     * The greatest difference that rounding explains. Each part may be off by half a unit, and such errors add up like a random walk.
+     *
+     * @param unit the last decimal place of the parts, such as 0.01
+     * @param unitOfSum that of the written sum
+     */
+    public static double tolerance(double sum, long parts, double unit, double unitOfSum) {
+        double size = Math.abs(sum);
+        boolean areExact = unit >= 1
+                && (parts > MAX_ROUNDED_PARTS || size < unit * Math.max(MIN_ROUNDED_SUM, MIN_ROUNDED_MEAN * parts));
+        double ofParts = areExact ? 0 : unit * Math.min(parts / 2.0, 1.5 * Math.sqrt((double) parts));
+        return ofParts + unitOfSum / 2 + NOISE * size;
+    }
+}
