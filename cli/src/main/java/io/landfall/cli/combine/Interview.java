@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,10 @@ final class Interview implements Questions {
     private final ProgressLine progress;
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<String, String> unseen = new TreeMap<>();
+
+    /** The answers to the questions of the draft, by their texts. A file may ask the same again. */
+    private final Map<String, String> ofDraft = new HashMap<>();
+
     private Mode mode;
 
     enum Mode {
@@ -69,6 +74,7 @@ final class Interview implements Questions {
             lines.add("  " + lines.size() + ") " + Terminal.plain(choice.label().english()));
         }
         Optional<Choice> chosen = decide(lines, question);
+        chosen.ifPresent(choice -> ofDraft.put(text, choice.value()));
         // Any other that is left open stays in the contract, and the files that it matters for ask it again.
         if (chosen.isPresent() || DraftQuestions.isOnlyOfDrafts(question)) {
             decisions.add(new Decision(text, chosen.map(choice -> choice.label().english())));
@@ -105,14 +111,18 @@ final class Interview implements Questions {
     }
 
     private void put(DirectJob job, OpenQuestion open) throws IOException, InterruptedException {
-        Optional<Choice> chosen = decide(open.withoutCommand(terminal, "files"), open.question());
+        Optional<Choice> known = open.question().choices().stream()
+                .filter(choice ->
+                        choice.value().equals(ofDraft.get(open.question().text().english())))
+                .findFirst();
+        Optional<Choice> chosen = known.or(() -> decide(open.withoutCommand(terminal, "files"), open.question()));
         if (chosen.isPresent()) {
             Choice choice = chosen.get();
             Optional<Message> refusal = DirectAnswers.answer(job, open.dataset(), open.question(), choice);
             if (refusal.isPresent()) {
                 progress.clear();
                 terminal.complain(terminal.bad(Terminal.plain(refusal.get().english())));
-            } else {
+            } else if (known.isEmpty()) {
                 if (mode == Mode.RECOMMENDED && open.question().kind() == Question.Kind.UNUSUAL) {
                     open.files().forEach(file -> unseen.put(file.name(), open.text()));
                 }

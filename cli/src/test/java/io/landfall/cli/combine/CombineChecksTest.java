@@ -61,6 +61,16 @@ class CombineChecksTest {
     }
 
     @Test
+    void aQuestionOfTheDraftAndOfItsFileIsPutOnce() throws IOException {
+        Files.writeString(
+                Files.createDirectory(root.resolve("in")).resolve("march.csv"),
+                "day,item,amount\n2026-03-01,tea,11.50\n,fig,20.25\n2026-03-02,rye,47.00\n,oat,3.10\n2026-03-04,tea,8.90\n");
+
+        assertThat(combine("in", "--out", "all.csv", "--yes"))
+                .containsOnlyOnce("→ yes, give each row the value above it");
+    }
+
+    @Test
     void aTotalThatDisagreesIsAWarningAfterTheRecommendedAnswer() throws IOException {
         Files.writeString(
                 Files.createDirectory(root.resolve("in")).resolve("march.csv"),
