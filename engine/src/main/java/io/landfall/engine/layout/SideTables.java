@@ -12,6 +12,7 @@ import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -66,10 +67,14 @@ final class SideTables {
                 continue;
             }
             List<Integer> others = wantsRight ? named.subList(0, i) : named.subList(i, named.size());
-            // Under older contracts, programs rely on the order of the answers.
-            Advice advice = decisions.policy().asksAboutContent() && !wantsRight && right.size() > 2 * left.size()
-                    ? Advice.KEEP
-                    : Advice.LEAVE_OUT;
+            // Another table would begin with its names. Under older contracts, programs rely on the order of the
+            // answers.
+            boolean goesOn = right.size() > 2 * left.size()
+                    || (kinds.get(field) == CellKind.NUMBER
+                            && !names.get(field).equals(names.get(named.get(0)))
+                            && hasCellsBeside(head, left, field));
+            Advice advice =
+                    decisions.policy().asksAboutContent() && !wantsRight && goesOn ? Advice.KEEP : Advice.LEAVE_OUT;
             if (!isOtherTable(head, others, advice, decisions)) {
                 return head;
             }
@@ -80,6 +85,14 @@ final class SideTables {
 
     private static boolean hasCell(SheetHead head, long line, int from) {
         return head.frame().below().stream().anyMatch(row -> row.line() == line && row.extent() > from);
+    }
+
+    /** Whether nearly all of some lines have a cell from a field on. */
+    private static boolean hasCellsBeside(SheetHead head, Set<Long> lines, int from) {
+        long beside = head.frame().below().stream()
+                .filter(row -> lines.contains(row.line()) && row.extent() > from)
+                .count();
+        return 4 * beside >= 3L * lines.size();
     }
 
     static boolean isGap(SheetHead head, int left, int right) {

@@ -187,13 +187,12 @@ public final class WrittenOnce {
                             .flatMap(date -> date.day(order, WrittenTime.ANY_FIRST_YEAR)))
                     .flatMap(Optional::stream)
                     .toList();
-            return days.size() == written.cardinality()
-                    && days.size() > 2
-                    && IntStream.range(1, days.size())
-                                    .mapToObj(at -> days.get(at).isAfter(days.get(at - 1)))
-                                    .distinct()
-                                    .count()
-                            == 1;
+            long later = IntStream.range(1, days.size())
+                    .filter(at -> days.get(at).isAfter(days.get(at - 1)))
+                    .count();
+            // The days may begin again with each group.
+            long against = Math.min(later, days.size() - 1 - later);
+            return days.size() == written.cardinality() && days.size() > 2 && 5 * against < days.size();
         });
     }
 

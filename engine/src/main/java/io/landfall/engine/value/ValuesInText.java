@@ -38,6 +38,9 @@ public record ValuesInText(int example, boolean isOnPurpose) {
     /** Such as a band of salaries, a month or a tax year. */
     private static final Pattern RANGE = Pattern.compile("\\d+ ?[-–/] ?\\d+");
 
+    /** An item of an outline, such as "2.1 Paint". */
+    private static final Pattern NUMBERED = Pattern.compile("\\d\\d?\\.\\d\\d?\\.? \\p{Lu}\\p{Ll}{2}.*");
+
     private static final Pattern BOUND = Pattern.compile("[<>≤≥]=? ?-?\\d[\\d.,]*");
 
     /** Examines cells without spaces around them. */
@@ -77,6 +80,7 @@ public record ValuesInText(int example, boolean isOnPurpose) {
         return mayBeValue(text)
                 && !text.startsWith("=\"")
                 && !RANGE.matcher(text).matches()
+                && (isAmount || !NUMBERED.matcher(text).matches())
                 && !text.matches("\\d+(?:\\.\\d+){3}")
                 && (FIGURE.matcher(text).matches()
                         || ((isAmount || (countsWhole && !Character.isLetter(text.charAt(0))))

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.poi.ss.usermodel.Font;
+import org.apache.poi.ss.util.CellUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -242,6 +244,77 @@ class WholeReadingsTest {
 
         assertThat(drafted(book.xlsx()).rows())
                 .containsExactly("mill|4|17|Red", "quay|9|5|Red", "mill|4|17|Blue", "quay|9|5|Blue");
+    }
+
+    @Test
+    void leavesOutStagesWhoseSumsAndTotalHaveTheirOwnColumn() throws IOException {
+        WrittenBook book = new WrittenBook()
+                .sheet("a")
+                .row("task", "cost", "stage")
+                .row("Roof", "", 871.35)
+                .row("1.1 Tiles", 640.20)
+                .row("1.2 Battens", 231.15)
+                .row("Yard", "", 508.72)
+                .row("2.1 Gravel", 97.61)
+                .row("2.2 Fence", 411.11)
+                .row("Hall", "", 313.07)
+                .row("3.1 Paint", 120.04)
+                .row("3.2 Floor", 193.03)
+                .row("Total of the house", "", 1693.14)
+                .and(written -> {
+                    Font bold = written.createFont();
+                    bold.setBold(true);
+                    IntStream.of(1, 4, 7)
+                            .forEach(line ->
+                                    written.getSheetAt(0).getRow(line).forEach(cell -> CellUtil.setFont(cell, bold)));
+                });
+
+        assertThat(drafted(book.xlsx()).rows()).hasSize(6).allMatch(row -> Character.isDigit(row.charAt(0)));
+    }
+
+    @Test
+    void leavesOutTheBalancesOfAStatementWithManyDailySums() throws IOException {
+        assertThat(drafted("""
+            day,party,text,amount,balance
+            ,Opening balance,,,100.00
+            2025-05-02,Ash,rent,-41.37,58.63
+            2025-05-02,Bay,fee,-7.12,51.51
+            ,Day total,,-48.49,
+            2025-05-05,Elm,sale,263.80,315.31
+            ,Day total,,263.80,
+            2025-05-06,Oak,fee,-9.45,305.86
+            ,Day total,,-9.45,
+            ,Closing balance,,,305.86
+            """).rows()).hasSize(4).allMatch(row -> row.startsWith("2025-05-0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Dated,03.04.2025,", "Dated,,03.04.2025"})
+    void takesADateBelowSignaturesForANoteWithoutAsking(String last) throws IOException {
+        assertThat(Reading.of(SERIES, HEADER + ITEMS + ",,\nChecked,_______,\n" + last + "\n")
+                        .rows())
+                .hasSize(4);
+    }
+
+    @Test
+    void asksAboutANamedTotalWhoseRowsLieApart() throws IOException {
+        String body =
+                "Staff total,1471,9817.35\nday full,702,5210.10\nday part,311,1407.27\nnight full,263,2345.67\nnight part,195,854.31\nPart-time total,506,2261.58\n";
+
+        assertThat(Reading.question(SERIES, HEADER + body).text().english()).contains("Part-time total");
+    }
+
+    @Test
+    void keepsAmountsBehindAnEmptyColumn() throws IOException {
+        WrittenBook book = new WrittenBook()
+                .sheet("a")
+                .row("party", "text", "", "paid", "received")
+                .row("", "", "", "EUR", "EUR");
+        IntStream.range(0, 8)
+                .forEach(n ->
+                        book.row("p" + n, "t" + n % 3, "", n % 2 == 0 ? 17 + n * n : "", n % 2 == 0 ? "" : 40 + 7 * n));
+
+        assertThat(draft(book.xlsx()).columns()).extracting(Column::source).contains("paid", "received");
     }
 
     @Test

@@ -36,6 +36,17 @@ class WrittenOnceTest {
     }
 
     @Test
+    void fillsDaysThatBeginAgainWithEachGroup() throws IOException {
+        StringBuilder text = new StringBuilder(HEADER);
+        for (int row = 0; row < 24; row++) {
+            String day = row % 8 == 5 ? "" : "2025-03-" + (10 + row % 12);
+            text.append("%s,B%d,tea,dry,%d.5\n".formatted(day, row, 3 + row * row % 17));
+        }
+
+        assertThat(Reading.answered(SERIES, text.toString(), 0).rows().get(5)).startsWith("2025-03-14|B5|");
+    }
+
+    @Test
     void aGroupReachesAcrossSeveralRangesAndBatches() throws IOException {
         StringBuilder text = new StringBuilder(
                 HEADER + "2025-03-30,Ash,tea,dry,1.5\n,,fig,dry,7\n2025-03-31,\"Elm \"\"2\"\"\",tea,dry,4\n");

@@ -119,7 +119,7 @@ final class Body {
             isAtStart = true;
         } else {
             Line line = add(row);
-            if (line.has(Sign.LACKS_NAMES) && Remarks.isBalance(row)) {
+            if ((line.has(Sign.LACKS_NAMES) || (time >= 0 && row.isBlank(time))) && Remarks.isBalance(row)) {
                 line.fix(Role.NOTE);
             }
         }

@@ -104,7 +104,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         doubts.settleSecondTable();
         Evidence evidence = new Evidence(body);
         List<Sum> sums = evidence.read();
-        if (takesAllUsualLines(body)) {
+        if (takesAllUsualLines(body, sums)) {
             sums = evidence.read();
         }
         if (doubts.settleParts()) {
@@ -119,9 +119,11 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
     }
 
     /** The reading in which all usual lines are rows is a candidate too. It wins if only then the table's own total agrees. */
-    private static boolean takesAllUsualLines(Body body) throws IOException {
+    private static boolean takesAllUsualLines(Body body, List<Sum> found) throws IOException {
         List<Line> sums = body.where(line -> line.role == Role.SUM && line.isUsual() && line.isProven);
-        if (sums.isEmpty() || StatedSums.hasTrueTotal(body)) {
+        if (sums.isEmpty()
+                || StatedSums.hasTrueTotal(body)
+                || found.stream().anyMatch(sum -> isTotalOf(sum, sums, body))) {
             return false;
         }
         sums.forEach(line -> line.role = Role.ROW);
@@ -131,6 +133,16 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
             line.isFixed = wins;
         }
         return wins;
+    }
+
+    /** Whether a total is proven as the sum of such lines, in whichever column it stands. */
+    private static boolean isTotalOf(Sum sum, List<Line> lines, Body body) {
+        return sum.isExact()
+                && body.lines.get(sum.line()).isLabelled()
+                && sum.parts().cardinality() == lines.size()
+                && lines.stream()
+                        .allMatch(
+                                line -> line.index >= sum.first() && sum.parts().get(line.index - sum.first()));
     }
 
     /** Says once that a row with the label of a total is stored. */

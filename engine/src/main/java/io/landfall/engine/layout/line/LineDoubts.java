@@ -41,6 +41,7 @@ final class LineDoubts {
     private boolean areGrouped;
 
     private boolean hasOutline;
+    private boolean hasNamedSums;
 
     /** The lines that the best reading leaves out, and that are rows by an answer or by the policy. */
     final List<Line> answered = new ArrayList<>();
@@ -137,6 +138,9 @@ final class LineDoubts {
         List<Breakdown> breakdowns = new ArrayList<>(Breakdown.in(body, sums));
         boolean isFlatOutline = isFlatOutline(sums);
         hasOutline = body.lines.stream().anyMatch(line -> line.has(Sign.OUTLINED) && line.margin >= CLEAR);
+        hasNamedSums = decisions.policy().asksAboutContent()
+                && body.lines.stream()
+                        .anyMatch(line -> line.has(Sign.TOTAL_AMONG_WORDS) && line.isProven && !line.isRow());
         areGrouped =
                 3 * sums.stream().mapToLong(sum -> sum.parts().cardinality()).sum()
                         > 2L * body.where(body::hasAmount).size();
@@ -227,11 +231,17 @@ final class LineDoubts {
         }
         return Optional.ofNullable(
                 switch (line.role) {
-                    case ROW -> !isDoubtful(line) || line.isLabelled() ? null : ofRow(line);
+                    case ROW -> line.isLabelled() ? ofLabelledRow(line) : isDoubtful(line) ? ofRow(line) : null;
                     case SUM -> ofSum(line);
                     case HEADING -> isDoubtful(line) || mayBeRow(line) ? Lines.HEADINGS : null;
                     case NOTE -> ofNote(line);
                 });
+    }
+
+    /** Where one "… total" is a proven sum, another one may be the sum of rows that lie apart. */
+    private @Nullable Lines ofLabelledRow(Line line) {
+        boolean isName = line.hasAny(Sign.USUAL_NAME, Sign.OWN_NAMES) || !line.has(Sign.TOTAL_AMONG_WORDS);
+        return hasNamedSums && !isName && body.hasAmount(line) ? Lines.NAMES : null;
     }
 
     private static @Nullable Lines ofRow(Line line) {

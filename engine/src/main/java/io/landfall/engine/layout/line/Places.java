@@ -35,6 +35,7 @@ final class Places {
         Statistics.signWords(body);
         places.signEnds();
         places.signBelowTable();
+        places.signLastNotes();
     }
 
     /** What most lines lack sets none of them apart. */
@@ -151,6 +152,24 @@ final class Places {
                     .count();
             return 4 * lower < first.size();
         });
+    }
+
+    /** Below the last number of a table, a gap begins the notes if one of the lines is marked as such. A date there is no figure. */
+    private void signLastNotes() {
+        int from = lines.size();
+        boolean isMarked = false;
+        for (int at = lines.size() - 1; at > 0 && !lines.get(at).isUsual() && !hasNumber(at); at--) {
+            isMarked |= lines.get(at).has(Sign.NOTE_MARK);
+            from = isMarked && lines.get(at).has(Sign.AFTER_GAP) ? at : from;
+        }
+        for (Line line : lines.subList(figures.columns() == 0 ? lines.size() : from, lines.size())) {
+            line.set(Sign.BELOW_TABLE, true);
+            line.set(Sign.NO_NUMBERS, line.has(Sign.VALUES) && !line.isLabelled());
+        }
+    }
+
+    private boolean hasNumber(int line) {
+        return IntStream.range(0, figures.columns()).anyMatch(column -> Double.isFinite(figures.value(line, column)));
     }
 
     /** Finds the first gap below which most figures lack their names, and no line is filled as a row above the gap is. */
