@@ -124,7 +124,7 @@ final class DraftSpellings {
                 .toList();
         return only(Set.copyOf(Stream.of(DateOrder.DMY, DateOrder.MDY)
                 .filter(order -> dates.stream()
-                        .allMatch(date -> date.day(order, WrittenTime.ANY_FIRST_YEAR)
+                        .allMatch(date -> date.day(order)
                                 .filter(day -> YearMonth.from(day).equals(YearMonth.from(ofPath)))
                                 .isPresent()))
                 .toList()));

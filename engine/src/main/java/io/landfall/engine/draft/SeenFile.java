@@ -112,9 +112,7 @@ final class SeenFile {
         String text = row.text(column.field);
         return days.computeIfAbsent(
                 text.indexOf(':') < 0 ? text : CLOCK.matcher(text).replaceFirst(""),
-                any -> WrittenTime.of(text)
-                        .flatMap(WrittenTime::date)
-                        .flatMap(date -> date.day(column.order, WrittenTime.ANY_FIRST_YEAR)));
+                any -> WrittenTime.of(text).flatMap(WrittenTime::date).flatMap(date -> date.day(column.order)));
     }
 
     /** The values of a column that it {@link #has}; NaN where a cell has no number. */

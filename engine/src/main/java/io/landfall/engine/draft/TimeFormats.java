@@ -37,8 +37,7 @@ final class TimeFormats {
             // The order of day and month is declared even if no value has the bare pattern.
             boolean showsOrder = time.date()
                             .filter(date -> date.fixed().isEmpty()
-                                    && date.day(column.order, WrittenTime.ANY_FIRST_YEAR)
-                                            .isPresent())
+                                    && date.day(column.order).isPresent())
                             .isPresent()
                     && (isDate || time.isRare());
             if (time.date().isEmpty() == isClock

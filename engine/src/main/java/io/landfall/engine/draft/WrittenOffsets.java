@@ -73,7 +73,7 @@ public final class WrittenOffsets {
         private List<OffsetDateTime> times(DateOrder order) {
             List<OffsetDateTime> times = new ArrayList<>();
             clocks.forEach((key, clock) -> key.getKey()
-                    .day(key.getKey().fixed().orElse(order), WrittenTime.ANY_FIRST_YEAR)
+                    .day(key.getKey().fixed().orElse(order))
                     .map(day -> day.atStartOfDay().atOffset(key.getValue()))
                     .ifPresent(start -> LongStream.of(clock.getMin(), clock.getMax())
                             .forEach(micros -> times.add(start.plus(micros, ChronoUnit.MICROS)))));

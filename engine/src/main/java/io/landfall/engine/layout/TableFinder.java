@@ -117,7 +117,7 @@ public final class TableFinder {
 
     /** Finds the head of a text and its columns. The first bytes are enough. */
     public Matched match(TextSource.Bytes bytes) throws IOException {
-        TextHead head = DeclaredHead.find(bytes, contract, decisions);
+        TextHead head = new DeclaredHead(contract, decisions).find(bytes);
         Columns columns = match(head.frame(), List.of());
         return new Matched(
                 new TextHead(head.text(), columns.frame(), head.firstLine(), head.asDeclared(), head.columns()),

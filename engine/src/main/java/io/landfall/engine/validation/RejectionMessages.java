@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.value.TimeTypes;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -14,12 +15,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The messages for rejected rows: what is wrong with a value, and what would be correct. */
 final class RejectionMessages {
-    private static final Pattern ALTERNATIVES = Pattern.compile(ColumnType.OR, Pattern.LITERAL);
-
     private final CsvDialect dialect;
 
     RejectionMessages(CsvDialect dialect) {
@@ -117,24 +115,20 @@ final class RejectionMessages {
             return Message.of("row.date")
                     .with("column", name)
                     .with("value", value)
-                    .with("formats", formats(day.format()));
+                    .with("formats", TimeTypes.alternatives(day.format()));
         }
         if (type instanceof ColumnType.Time clock) {
             return Message.of("row.time")
                     .with("column", name)
                     .with("value", value)
-                    .with("formats", formats(clock.format()));
+                    .with("formats", TimeTypes.alternatives(clock.format()));
         }
         if (type instanceof ColumnType.Timestamp timestamp) {
             return Message.of("row.timestamp")
                     .with("column", name)
                     .with("value", value)
-                    .with("formats", formats(timestamp.format()));
+                    .with("formats", TimeTypes.alternatives(timestamp.format()));
         }
         return Message.of("row.text").with("column", name).with("value", value);
-    }
-
-    private static List<String> formats(String format) {
-        return List.of(ALTERNATIVES.split(format, -1));
     }
 }

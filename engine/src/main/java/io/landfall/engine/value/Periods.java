@@ -49,7 +49,7 @@ public final class Periods {
         Optional<WrittenDate> date = WrittenTime.of(header).flatMap(WrittenTime::date);
         if (date.isPresent()) {
             return date.filter(day -> day.fixed().isPresent() || header.contains("."))
-                    .flatMap(day -> day.day(DateOrder.DMY, WrittenTime.ANY_FIRST_YEAR));
+                    .flatMap(day -> day.day(DateOrder.DMY));
         }
         Matcher year = YEAR.matcher(header);
         List<String> others = parts(year.replaceFirst(" "));

@@ -1,9 +1,13 @@
 package io.landfall.engine.value;
 
 import io.landfall.contract.dataset.ColumnType;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** The formats of the types for dates, times and timestamps. */
 public final class TimeTypes {
+    private static final Pattern OR = Pattern.compile(ColumnType.OR, Pattern.LITERAL);
+
     private TimeTypes() {}
 
     /** The declared format; empty for other types. */
@@ -15,6 +19,11 @@ public final class TimeTypes {
             return time.format();
         }
         return type instanceof ColumnType.Timestamp timestamp ? timestamp.format() : "";
+    }
+
+    /** The patterns of which a format allows any. */
+    public static List<String> alternatives(String format) {
+        return List.of(OR.split(format, -1));
     }
 
     /** The same type with another format. */

@@ -84,6 +84,11 @@ public record WrittenDate(List<String> parts, Optional<DateOrder> fixed, String 
         return exists ? Optional.of(LocalDate.of(year, month, day)) : Optional.empty();
     }
 
+    /** The same where no century is declared. */
+    public Optional<LocalDate> day(DateOrder order) {
+        return day(order, WrittenTime.ANY_FIRST_YEAR);
+    }
+
     /** Its pattern in an order. */
     public String pattern(DateOrder order) {
         String letters = fixed.orElse(order).name().replace('D', 'd').replace('Y', 'y');

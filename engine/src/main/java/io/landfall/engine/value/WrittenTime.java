@@ -79,7 +79,7 @@ public record WrittenTime(
 
     private static boolean exists(WrittenDate date) {
         for (DateOrder order : DateOrder.values()) {
-            if (date.day(order, ANY_FIRST_YEAR).isPresent()) {
+            if (date.day(order).isPresent()) {
                 return true;
             }
         }

@@ -132,7 +132,7 @@ record Page(
 
     private Opened ofText(Optional<DatasetContract> contract, Decisions decisions) throws IOException {
         TextHead head = contract.isPresent()
-                ? DeclaredHead.find(this::bytes, contract.get(), decisions)
+                ? new DeclaredHead(contract.get(), decisions).find(this::bytes)
                 : TextHead.guess(this::bytes, CsvDialect.FIND_CHARSET, decisions);
         return new Opened(
                 Optional.of(head.text()),

@@ -26,10 +26,8 @@ class DeclaredHeadTest {
     void keepsAHeaderWithMostNamesThoughAFullOneFollowsFarBelow(String delimiter) throws IOException {
         String text = "Day,Shop,Pieces\n" + "2025-03-01,Old Town,3\n".repeat(50) + HEADER + BODY;
 
-        TextHead head = DeclaredHead.find(
-                () -> new ByteArrayInputStream(Reading.utf8(text.replace(",", delimiter))),
-                ASK,
-                new Decisions(Map.of(), Decisions.Asker.ASSUME));
+        TextHead head = new DeclaredHead(ASK, new Decisions(Map.of(), Decisions.Asker.ASSUME))
+                .find(() -> new ByteArrayInputStream(Reading.utf8(text.replace(",", delimiter))));
 
         assertThat(head.frame().firstLine()).isEqualTo(1);
     }

@@ -54,7 +54,6 @@ public final class Decisions {
     private List<Mark> marks = List.of();
     private String sheet = "";
     private DoubtPolicy policy = DoubtPolicy.OF_DRAFTS;
-    private boolean hasDecided;
 
     /** Handles a question that has no answer yet. */
     public interface Asker {
@@ -176,7 +175,6 @@ public final class Decisions {
     }
 
     private String decide(Question question, String assumed, boolean asks) throws UnreadableFileException {
-        hasDecided = true;
         Optional<String> given = given(question);
         if (given.isPresent()) {
             return given.get();
@@ -220,11 +218,6 @@ public final class Decisions {
         copy.policy = policy;
         copy.kept.addAll(kept);
         return copy.marked(marks);
-    }
-
-    /** Whether nothing was decided or noted. */
-    public boolean isUntouched() {
-        return !hasDecided && notes.isEmpty();
     }
 
     private static Optional<Choice> choice(Question question, String value) {

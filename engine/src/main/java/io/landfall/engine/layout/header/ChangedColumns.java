@@ -15,7 +15,6 @@ import io.landfall.engine.layout.header.HeaderHistory.Field;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.question.HeaderQuestions;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +29,7 @@ final class ChangedColumns {
     private final List<Field> fields;
     private final List<Integer> missing;
     private final List<Integer> unknown;
-    private final Map<Integer, Field> declared = new HashMap<>();
+    private final Map<String, List<String>> stored;
 
     /** For some missing columns their likely field, and one that is as likely. */
     private final Map<Integer, Integer> proposed = new TreeMap<>();
@@ -58,28 +57,20 @@ final class ChangedColumns {
         this.fields = fields;
         this.missing = missing;
         this.unknown = unknown;
+        this.stored = stored;
         this.isRun = DoubtPolicy.of(contract).grows()
                 && missing.stream().noneMatch(this::isMandatory)
                 && Recording.of(contract)
                         .filter(run ->
                                 !missing.contains(contract.indexOf(run.time().column())))
                         .isPresent();
-        List<Field> before = new ArrayList<>();
-        for (int index = 0; index < contract.columns().size(); index++) {
-            Column column = contract.columns().get(index);
-            List<String> values = stored.getOrDefault(column.name(), List.of());
-            boolean isGone = stored.containsKey(column.name()) && values.isEmpty();
-            declared.put(
-                    index, new Field(column.source(), isGone ? CellKind.EMPTY : CellKind.of(column.type()), values));
-            before.add(missing.contains(index) ? declared.get(index) : common(index));
-        }
+        List<Field> before = IntStream.range(0, contract.columns().size())
+                .mapToObj(column -> missing.contains(column) ? asStored(column) : common(column))
+                .toList();
         List<Field> after = IntStream.range(0, fields.size())
                 .mapToObj(field -> unknown.contains(field) ? fields.get(field) : common(columnOfField[field]))
                 .toList();
-        for (HeaderHistory.Match match : HeaderHistory.of(List.of(
-                        new HeaderHistory.File("", Optional.empty(), before),
-                        new HeaderHistory.File("", Optional.empty(), after)))
-                .matches()) {
+        for (HeaderHistory.Match match : HeaderHistory.of(before, after).matches()) {
             int column = match.earlier().field();
             if (missing.contains(column)
                     && unknown.contains(match.later().field())
@@ -89,6 +80,14 @@ final class ChangedColumns {
                 similarNames += match.reason() == HeaderHistory.Reason.NAME ? 1 : 0;
             }
         }
+    }
+
+    private Field asStored(int index) {
+        Column column = contract.columns().get(index);
+        return new Field(
+                column.source(),
+                isGone(index) ? CellKind.EMPTY : CellKind.of(column.type()),
+                stored.getOrDefault(column.name(), List.of()));
     }
 
     /** Stands for a column that is no part of the change, and only marks the places of the others. */
@@ -128,7 +127,7 @@ final class ChangedColumns {
     }
 
     private boolean isGone(int column) {
-        return declared.getOrDefault(column, common(column)).kind() == CellKind.EMPTY;
+        return List.of().equals(stored.get(contract.columns().get(column).name()));
     }
 
     private boolean isMandatory(int column) {

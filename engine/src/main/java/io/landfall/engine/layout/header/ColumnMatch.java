@@ -216,10 +216,9 @@ public final class ColumnMatch {
     }
 
     private void noteEqualHeaders() {
-        Set<String> read = IntStream.range(0, columnOfField.length)
-                .filter(field -> columnOfField[field] >= 0
-                        && contract.columns().get(columnOfField[field]).position() == 0)
-                .mapToObj(frame.names()::get)
+        Set<String> read = read().stream()
+                .filter(field -> columnOf(field).position() == 0)
+                .map(frame.names()::get)
                 .collect(Collectors.toSet());
         List<String> again = unknown().stream()
                 .map(frame.names()::get)
@@ -244,20 +243,29 @@ public final class ColumnMatch {
     }
 
     private void noteOtherSpellings() {
-        List<String> others = IntStream.range(0, columnOfField.length)
-                .filter(field ->
-                        columnOfField[field] >= 0 && !frame.names().get(field).isEmpty())
-                .filter(field -> {
-                    Column column = contract.columns().get(columnOfField[field]);
-                    return contract.reading().hasField(column)
-                            && !names.isDeclared(frame.names().get(field), column)
-                            && !(column.position() > 0 && decisions.policy().neverWaits());
-                })
-                .mapToObj(frame.names()::get)
+        List<String> others = read().stream()
+                .filter(field -> !frame.names().get(field).isEmpty()
+                        && contract.reading().hasField(columnOf(field))
+                        && !names.isDeclared(frame.names().get(field), columnOf(field))
+                        && !(columnOf(field).position() > 0
+                                && decisions.policy().neverWaits()))
+                .map(frame.names()::get)
                 .toList();
         if (!others.isEmpty()) {
             decisions.note(Message.of("reading.headers").with("headers", Decisions.listed(others)));
         }
+    }
+
+    /** The fields that have a column. */
+    private List<Integer> read() {
+        return IntStream.range(0, columnOfField.length)
+                .filter(field -> columnOfField[field] >= 0)
+                .boxed()
+                .toList();
+    }
+
+    private Column columnOf(int field) {
+        return contract.columns().get(columnOfField[field]);
     }
 
     private List<Integer> missing() {
@@ -302,13 +310,10 @@ public final class ColumnMatch {
     }
 
     private void checkUnits() throws UnreadableFileException {
-        for (int field = 0; field < columnOfField.length; field++) {
+        for (int field : read()) {
             String unit = frame.unit(field);
-            if (columnOfField[field] < 0 || unit.isEmpty()) {
-                continue;
-            }
-            Column column = contract.columns().get(columnOfField[field]);
-            if (!isSameUnit(column.unit().orElse(unit), unit)) {
+            Column column = columnOf(field);
+            if (!unit.isEmpty() && !isSameUnit(column.unit().orElse(unit), unit)) {
                 decisions.decide(ValueQuestions.unit(column, unit));
             }
         }
@@ -316,11 +321,8 @@ public final class ColumnMatch {
 
     /** Only if the zone of a column is that of its own header: one that a person has chosen may cover several offsets. */
     private void checkZones() throws UnreadableFileException {
-        for (int field = 0; field < columnOfField.length; field++) {
-            if (columnOfField[field] < 0) {
-                continue;
-            }
-            Column column = contract.columns().get(columnOfField[field]);
+        for (int field : read()) {
+            Column column = columnOf(field);
             if (column.type() instanceof ColumnType.Timestamp time
                     && !time.zone().isEmpty()) {
                 ZoneId zone = ZoneId.of(time.zone()).normalized();

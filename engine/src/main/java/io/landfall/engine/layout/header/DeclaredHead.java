@@ -22,7 +22,6 @@ import java.nio.charset.Charset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Finds the head of a text by its contract. What is declared is the first candidate, and wins every tie. */
@@ -44,12 +43,7 @@ public final class DeclaredHead {
      *
      * @throws UnreadableFileException with a question, or if the text has no table of this contract
      */
-    public static TextHead find(TextSource.Bytes bytes, DatasetContract contract, Decisions decisions)
-            throws IOException {
-        return new DeclaredHead(contract, decisions).find(bytes);
-    }
-
-    private TextHead find(TextSource.Bytes bytes) throws IOException {
+    public TextHead find(TextSource.Bytes bytes) throws IOException {
         boolean isSure = !isOpen(Question.Kind.CHARSET);
         String charset = TextHead.charset(
                 bytes,
@@ -188,18 +182,16 @@ public final class DeclaredHead {
                 && names.count(rows.get(0).cells()) > 0) {
             return new TextHead(declared, Frame.of(rows, 0, 1), line, true);
         }
-        return best.isPresent()
-                ? best.get()
-                : withoutNames(declared.with(Delimiters.ranked(declared).get(0)));
-    }
-
-    private TextHead withoutNames(TextSource text) throws IOException {
+        if (best.isPresent()) {
+            return best.get();
+        }
+        TextSource text = declared.with(Delimiters.ranked(declared).get(0));
         return new TextHead(text, withoutNames(TextHead.rows(text.grid(1))), 1, true);
     }
 
     /** No line names a column. The fields may still be the contract's, in its order. */
     public Frame withoutNames(List<Row> rows) throws IOException {
-        Frame frame = GuessedHeader.find(rows, new Decisions(Map.of(), Decisions.Asker.ASSUME));
+        Frame frame = GuessedHeader.assumed(rows);
         if (!frame.header().isEmpty()
                 && contract.columns().stream()
                         .allMatch(column ->

@@ -13,6 +13,7 @@ import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Finds the header without knowing its names: the best frame above rows of values, or the first line of a table of texts. */
@@ -41,6 +42,11 @@ public final class GuessedHeader {
     /** Finds the frame in the first rows of a grid, of which there is at least one. */
     public static Frame find(List<Row> head, Decisions decisions) throws UnreadableFileException {
         return new GuessedHeader(head, decisions).find(false);
+    }
+
+    /** The likeliest frame, without a question or a note. */
+    static Frame assumed(List<Row> head) throws UnreadableFileException {
+        return find(head, new Decisions(Map.of(), Decisions.Asker.ASSUME));
     }
 
     /** Like {@link #find(List, Decisions)}, where no contract has settled whether there is a header. */

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class HeaderHistory {
     /** Values that are kept of a spelling. */
-    public static final int MAX_VALUES = 200;
+    private static final int MAX_VALUES = 200;
 
     /** Each pair of headers that come or go is compared, so no rename is proposed among more than this. */
     private static final int MAX_CHANGING = 1_000;
@@ -35,7 +34,6 @@ public final class HeaderHistory {
     private final List<Track> tracks = new ArrayList<>();
     private final List<List<Track>> tracksOfFile = new ArrayList<>();
     private final List<Match> matches = new ArrayList<>();
-    private final List<List<Spelling>> columns = new ArrayList<>();
 
     /**
      * A field of a file.
@@ -73,9 +71,8 @@ public final class HeaderHistory {
      * @param header as the oldest file writes it
      * @param files that have it, by their indexes in the given list, the oldest first
      * @param field its index in the oldest of them
-     * @param values different ones, from the oldest files
      */
-    public record Spelling(String header, List<Integer> files, int field, List<String> values) {}
+    public record Spelling(String header, List<Integer> files, int field) {}
 
     /** Why two spellings are likely one column. */
     public enum Reason {
@@ -121,7 +118,7 @@ public final class HeaderHistory {
         }
 
         Spelling spelling() {
-            return new Spelling(header, List.copyOf(files), field, List.copyOf(values));
+            return new Spelling(header, List.copyOf(files), field);
         }
 
         boolean meets(Track other) {
@@ -132,7 +129,6 @@ public final class HeaderHistory {
     /** The spellings of one column. */
     private static final class Group {
         final BitSet files = new BitSet();
-        int column = -1;
     }
 
     private record Pair(Track earlier, Track later, int names, boolean values) {
@@ -161,17 +157,13 @@ public final class HeaderHistory {
         files = List.copyOf(given);
         files.forEach(file -> tracksOfFile.add(new ArrayList<>()));
         Map<String, Track> byKey = new HashMap<>();
-        byDate().forEach(file -> add(file, byKey));
+        IntStream.range(0, files.size())
+                .boxed()
+                .sorted(Comparator.comparing(file -> files.get(file).date().orElse(LocalDate.MIN)))
+                .forEach(file -> add(file, byKey));
         List<Pair> pairs = pairs();
         matchNames(pairs);
         matchValues(pairs);
-        Map<Group, List<Spelling>> groups = new LinkedHashMap<>();
-        tracks.forEach(track ->
-                groups.computeIfAbsent(track.group, any -> new ArrayList<>()).add(track.spelling()));
-        groups.forEach((group, spellings) -> {
-            group.column = columns.size();
-            columns.add(List.copyOf(spellings));
-        });
     }
 
     /** Compares the headers of some files. Fields without a header match only each other, in their order. */
@@ -179,16 +171,16 @@ public final class HeaderHistory {
         return new HeaderHistory(files);
     }
 
+    /** Compares an earlier header with a later one. */
+    public static HeaderHistory of(List<Field> earlier, List<Field> later) {
+        return of(List.of(new File("", Optional.empty(), earlier), new File("", Optional.empty(), later)));
+    }
+
     /** For each of some later fields the index of the earlier one that it is or likely continues, or else -1. */
     public static List<Integer> continued(List<Field> earlier, List<Field> later) {
-        HeaderHistory both =
-                of(List.of(new File("", Optional.empty(), earlier), new File("", Optional.empty(), later)));
-        List<Integer> columns = IntStream.range(0, earlier.size())
-                .mapToObj(field -> both.columnOf(0, field))
-                .toList();
-        return IntStream.range(0, later.size())
-                .mapToObj(field -> columns.indexOf(both.columnOf(1, field)))
-                .toList();
+        List<List<Track>> both = of(earlier, later).tracksOfFile;
+        List<Group> columns = both.get(0).stream().map(track -> track.group).toList();
+        return both.get(1).stream().map(track -> columns.indexOf(track.group)).toList();
     }
 
     /** The fields of a header, with their values in the first rows below it. */
@@ -205,24 +197,6 @@ public final class HeaderHistory {
                                 .filter(text -> !text.isEmpty())
                                 .toList()))
                 .toList();
-    }
-
-    /** The indexes of the files, the oldest first. */
-    public List<Integer> byDate() {
-        return IntStream.range(0, files.size())
-                .boxed()
-                .sorted(Comparator.comparing(file -> files.get(file).date().orElse(LocalDate.MIN)))
-                .toList();
-    }
-
-    /** The columns if all matches hold, each with its spellings, in the order of their first appearance. */
-    public List<List<Spelling>> columns() {
-        return List.copyOf(columns);
-    }
-
-    /** The index in {@link #columns} of a field of a file, both by their indexes as given. */
-    public int columnOf(int file, int field) {
-        return tracksOfFile.get(file).get(field).group.column;
     }
 
     /** The proposed renames, the likeliest first. */

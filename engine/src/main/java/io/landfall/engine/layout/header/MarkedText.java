@@ -2,7 +2,6 @@ package io.landfall.engine.layout.header;
 
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.reading.Syntax;
-import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.mark.MarkedHeader;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.mark.MarkedSide;
@@ -10,7 +9,6 @@ import io.landfall.engine.layout.row.Frame;
 import io.landfall.format.csv.Ruler;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.Grid;
-import io.landfall.format.text.TextCharset;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -18,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -42,10 +39,8 @@ public final class MarkedText {
         int invalid = head.indexOf('\uFFFD');
         boolean isUtf8 = (invalid < 0 || invalid == head.length() - 1)
                 && head.chars().anyMatch(sign -> sign > 0x7F && sign != '\uFFFD');
-        try (InputStream in = bytes.open()) {
-            return Optional.of(TextCharset.find(
-                    isUtf8 ? "UTF-8" : Charset.forName(marked.get(0).value()).name(), in, List.of()));
-        }
+        return Optional.of(TextHead.marked(
+                bytes, isUtf8 ? "UTF-8" : Charset.forName(marked.get(0).value()).name()));
     }
 
     /** The text with the marked delimiter, if that splits one of its first lines. */
@@ -108,9 +103,8 @@ public final class MarkedText {
 
     /** Marking the header that would be guessed keeps its rows of units. */
     private static Frame withUnits(Frame marked) throws IOException {
-        Frame guessed = GuessedHeader.find(
-                marked.rows().stream().skip(marked.titles().size()).toList(),
-                new Decisions(Map.of(), Decisions.Asker.ASSUME));
+        Frame guessed = GuessedHeader.assumed(
+                marked.rows().stream().skip(marked.titles().size()).toList());
         return guessed.header().equals(marked.header())
                 ? marked.withUnits(guessed.units().size())
                 : marked;
@@ -134,8 +128,6 @@ public final class MarkedText {
         }
         return Mark.Kind.NO_HEADER.among(marks).isEmpty()
                 ? Optional.empty()
-                : Optional.of(MarkedHeader.without(
-                        GuessedHeader.find(TextHead.rows(grid), new Decisions(Map.of(), Decisions.Asker.ASSUME)),
-                        marks));
+                : Optional.of(MarkedHeader.without(GuessedHeader.assumed(TextHead.rows(grid)), marks));
     }
 }

@@ -60,10 +60,7 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
         Optional<TextHead> given = MarkedText.head(text, decisions.marks());
         text = given.isPresent()
                 ? repaired(given.get().text(), given.get().frame(), false)
-                : repaired(
-                        text,
-                        GuessedHeader.find(rows(text.grid(1)), new Decisions(Map.of(), Decisions.Asker.ASSUME)),
-                        false);
+                : repaired(text, GuessedHeader.assumed(rows(text.grid(1))), false);
         return new TextHead(text, frame(text, decisions), 1, false).marked(decisions);
     }
 
@@ -102,7 +99,8 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
         return head;
     }
 
-    private static String marked(TextSource.Bytes bytes, String declared) throws IOException {
+    /** The declared charset, unless a byte order mark shows another. */
+    static String marked(TextSource.Bytes bytes, String declared) throws IOException {
         try (InputStream in = bytes.open()) {
             return TextCharset.find(declared, in, List.of());
         }

@@ -35,6 +35,7 @@ public final class HeaderChoice {
 
     private final List<Row> rows;
     private final RowShape shape;
+    private final HeaderStack stack;
     private final List<Seen> seen = new ArrayList<>();
     private final int data;
 
@@ -61,6 +62,7 @@ public final class HeaderChoice {
     private HeaderChoice(List<Row> rows, RowShape shape, boolean isUnsettled) {
         this.rows = rows;
         this.shape = shape;
+        this.stack = new HeaderStack(rows, shape);
         int first = -1;
         boolean hasNames = false;
         for (int at = 0; at < rows.size() && (first < 0 || at < first + MAX_DISTANCE); at++) {
@@ -145,7 +147,7 @@ public final class HeaderChoice {
         }
         if (shape.fit(row).good() == 0
                 && !UnitRows.matches(row, shape)
-                && HeaderStack.scattered(rows, at, shape).isPresent()) {
+                && stack.scattered(at).isPresent()) {
             return Sign.SCATTERED_NAMES;
         }
         if (namesFirstFields(row)) {
@@ -160,9 +162,7 @@ public final class HeaderChoice {
         return seen.get(last).asHeader.map(sign -> {
             Frame frame = sign == Sign.FIRST_NAMES
                     ? Frame.of(rows, last, last + 1)
-                    : HeaderStack.scattered(rows, last, shape)
-                            .filter(any -> sign == Sign.SCATTERED_NAMES)
-                            .orElseGet(() -> HeaderStack.endingIn(rows, last, shape));
+                    : sign == Sign.SCATTERED_NAMES ? stack.scattered(last).orElseThrow() : stack.endingIn(last);
             Row row = rows.get(last);
             double score = sign.asHeader()
                     + rowsAmongTitles(frame.titles().size())

@@ -20,17 +20,13 @@ public final class HeaderStack {
     private final List<Row> rows;
     private final RowShape shape;
 
-    private HeaderStack(List<Row> rows, RowShape shape) {
+    HeaderStack(List<Row> rows, RowShape shape) {
         this.rows = rows;
         this.shape = shape;
     }
 
-    public static Frame endingIn(List<Row> rows, int last, RowShape shape) {
-        return new HeaderStack(rows, shape).stacked(last);
-    }
-
     /** The header of a few lines without values, if the last has names that those above lack, and together they name nearly all fields. */
-    public static Optional<Frame> scattered(List<Row> rows, int last, RowShape shape) {
+    Optional<Frame> scattered(int last) {
         Row lowest = rows.get(last);
         for (int top = last - 1; top > last - MAX_HEIGHT && top >= 0 && lowest.extent() > 1; top--) {
             List<Row> above = rows.subList(top, last);
@@ -72,7 +68,7 @@ public final class HeaderStack {
     }
 
     /** The header that ends in this row, or above it if this row has units. */
-    private Frame stacked(int last) {
+    Frame endingIn(int last) {
         if (last > 0 && LineAbove.hasNames(rows.get(last - 1), rows.get(last))) {
             return Frame.of(rows, last - 1, last + 1);
         }

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
+import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.value.CellUnits;
@@ -232,6 +233,16 @@ final class ColumnEvidence {
 
     boolean hasOthers() {
         return others > 0 || hasSerials();
+    }
+
+    /** Whether the declaration reads all of its values, and knows its words for missing ones. */
+    boolean isAsDeclared() {
+        return !hasOthers() && missing.isEmpty();
+    }
+
+    /** Its header for a message. */
+    String shownHeader() {
+        return Decisions.shown(column.source());
     }
 
     boolean hasFewOthers() {

@@ -6,8 +6,8 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.question.ValueQuestions;
+import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.WrittenDate;
-import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,7 +24,6 @@ import java.util.stream.Stream;
  * columns, the declaration, the date in the file's path, or a question. Dots mean the day first.
  */
 public final class DayOrder {
-    private static final Pattern OR = Pattern.compile(ColumnType.OR, Pattern.LITERAL);
     private static final Pattern IN_HEADER =
             Pattern.compile("(?iu)(dd|tt|дд)[-./](?:mm|мм)[-./][yjг]|(mm)[-./]dd[-./]y|yy[-./]mm[-./]dd");
 
@@ -44,13 +42,10 @@ public final class DayOrder {
         this.decisions = decisions;
     }
 
-    /** The order in the first of some declared formats that is wanted, and has day and month as numbers in front. */
-    static Optional<DateOrder> ofFormats(String formats, Predicate<String> isWanted) {
-        return Stream.of(OR.split(formats, -1))
-                .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"))
-                .filter(isWanted)
-                .findFirst()
-                .flatMap(DayOrder::ofFormat);
+    /** The declared formats of a type that have day and month as numbers in front. */
+    static Stream<String> numbered(ColumnType type) {
+        return TimeTypes.alternatives(TimeTypes.format(type)).stream()
+                .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"));
     }
 
     /** The order in a declared format. */
@@ -105,12 +100,7 @@ public final class DayOrder {
                 decisions.note(Message.of("reading.order-by-name")
                         .with("column", Decisions.shown(header))
                         .with("example", example.get().getValue())
-                        .with(
-                                "day",
-                                example.get()
-                                        .getKey()
-                                        .day(named.get(), WrittenTime.ANY_FIRST_YEAR)
-                                        .orElseThrow()));
+                        .with("day", example.get().getKey().day(named.get()).orElseThrow()));
                 return named;
             }
         }
@@ -136,8 +126,8 @@ public final class DayOrder {
                 scope,
                 header,
                 example.get().getValue(),
-                Map.entry(ofPath, date.day(ofPath, WrittenTime.ANY_FIRST_YEAR).orElseThrow()),
-                Map.entry(found, date.day(found, WrittenTime.ANY_FIRST_YEAR).orElseThrow()))));
+                Map.entry(ofPath, date.day(ofPath).orElseThrow()),
+                Map.entry(found, date.day(found).orElseThrow()))));
     }
 
     private static Optional<DateOrder> inHeader(String header) {

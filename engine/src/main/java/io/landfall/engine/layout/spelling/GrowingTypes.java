@@ -21,7 +21,6 @@ import io.landfall.format.source.UnreadableFileException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,7 +39,7 @@ final class GrowingTypes {
     /** Settles the values that a column's type does not hold. Returns the texts whose cells are stored as empty. */
     List<String> ofOddValues(ColumnEvidence evidence) throws UnreadableFileException {
         Column column = evidence.column;
-        String header = Decisions.shown(column.source());
+        String header = evidence.shownHeader();
         evidence.firstType
                 .map(first -> first.type(false))
                 .filter(type -> !type.isEmpty())
@@ -81,9 +80,7 @@ final class GrowingTypes {
             evidence.wider
                     .than(column.type(), decimalSign)
                     .ifPresent(type -> need(
-                            column,
-                            type,
-                            Message.of("reading.wider-numbers").with("column", Decisions.shown(column.source()))));
+                            column, type, Message.of("reading.wider-numbers").with("column", evidence.shownHeader())));
         }
     }
 
@@ -96,7 +93,7 @@ final class GrowingTypes {
             if (hasOnlyFormat(date)
                     && column.minimum().isEmpty()
                     && column.maximum().isEmpty()) {
-                Message note = Message.of("reading.wider-times").with("column", Decisions.shown(column.source()));
+                Message note = Message.of("reading.wider-times").with("column", evidence.shownHeader());
                 need(column, "timestamp", note);
                 decisions.need(new Growth(Growth.Kind.FORMAT, column.name(), withClock(format), note));
             }
@@ -111,11 +108,9 @@ final class GrowingTypes {
     }
 
     private static String withClock(String format) {
-        return formats(format).map(one -> one + " HH:mm:ss").collect(Collectors.joining(ColumnType.OR));
-    }
-
-    private static Stream<String> formats(String all) {
-        return Stream.of(all.split(Pattern.quote(ColumnType.OR), -1));
+        return TimeTypes.alternatives(format).stream()
+                .map(one -> one + " HH:mm:ss")
+                .collect(Collectors.joining(ColumnType.OR));
     }
 
     /** Senders may each have their own order, so only a dataset without them learns one. */
@@ -127,8 +122,7 @@ final class GrowingTypes {
             return;
         }
         Column column = evidence.column;
-        List<String> ordered = formats(format)
-                .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"))
+        List<String> ordered = DayOrder.numbered(column.type())
                 .filter(one -> DayOrder.ofFormat(one).isPresent())
                 .toList();
         boolean isOpen = contract.reading().open().contains(Question.Kind.DATE_ORDER.topic(""));
@@ -142,12 +136,14 @@ final class GrowingTypes {
         }
         String shown = example.get().pattern(order).replaceAll("\\b([Md])\\1\\b", "$1");
         Message note = Message.of("reading.order-learned")
-                .with("column", Decisions.shown(column.source()))
+                .with("column", evidence.shownHeader())
                 .with("format", shown);
         decisions.need(new Growth(
                 Growth.Kind.FORMAT,
                 column.name(),
-                Stream.concat(formats(format).filter(one -> !ordered.contains(one)), Stream.of(shown))
+                Stream.concat(
+                                TimeTypes.alternatives(format).stream().filter(one -> !ordered.contains(one)),
+                                Stream.of(shown))
                         .collect(Collectors.joining(ColumnType.OR)),
                 note));
         // The topic stands for all columns, and this file says nothing of the others.
@@ -158,7 +154,6 @@ final class GrowingTypes {
 
     private static boolean hasOrder(Column column) {
         return (column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
-                && formats(TimeTypes.format(column.type()))
-                        .anyMatch(one -> !one.startsWith("yyyy") && !one.contains("MMM") && one.contains("M"));
+                && DayOrder.numbered(column.type()).anyMatch(one -> one.contains("M"));
     }
 }

@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.layout.row.CellKind;
-import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.WrittenDate;
 import io.landfall.engine.value.WrittenTime;
 import java.time.LocalDate;
@@ -29,7 +28,8 @@ public final class PathOrder {
         this.named = named;
         Optional<Column> dating = column(contract);
         this.column = dating.map(time -> contract.indexOf(time.name())).orElse(-1);
-        this.declared = dating.flatMap(time -> DayOrder.ofFormats(TimeTypes.format(time.type()), any -> true));
+        this.declared = dating.flatMap(time -> DayOrder.numbered(time.type()).findFirst())
+                .flatMap(DayOrder::ofFormat);
         this.isSettled = declared.isEmpty();
     }
 
@@ -60,7 +60,7 @@ public final class PathOrder {
         previous = text;
         Optional<WrittenDate> date = WrittenTime.of(text).flatMap(WrittenTime::date);
         List<DateOrder> fitting = ORDERS.stream()
-                .filter(order -> date.flatMap(written -> written.day(order, WrittenTime.ANY_FIRST_YEAR))
+                .filter(order -> date.flatMap(written -> written.day(order))
                         .filter(named)
                         .isPresent())
                 .toList();

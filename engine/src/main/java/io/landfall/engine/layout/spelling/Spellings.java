@@ -21,7 +21,6 @@ import io.landfall.engine.value.NumberAffix;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
@@ -106,8 +105,7 @@ public final class Spellings {
             Column column = evidence.column;
             if (evidence.cells.isAll(CellType.FORMULA)) {
                 throw new UnreadableFileException(
-                        "formulas",
-                        Message.of("sheet.formula-column").with("column", Decisions.shown(column.source())));
+                        "formulas", Message.of("sheet.formula-column").with("column", evidence.shownHeader()));
             }
             List<String> emptied = growing.ofOddValues(evidence);
             missing.addAll(evidence.missing);
@@ -121,7 +119,7 @@ public final class Spellings {
                 spellings.put(column.name(), spelling.get());
                 if (isReadOtherwise(evidence, spelling.get())) {
                     examples.add(Message.of("reading.value")
-                            .with("column", Decisions.shown(column.source()))
+                            .with("column", evidence.shownHeader())
                             .with("value", Decisions.shown(evidence.other())));
                 }
             }
@@ -167,8 +165,7 @@ public final class Spellings {
                 && (!decisions.policy().neverWaits()
                         || contract.reading().percents().containsKey(column.name()));
         if (!hasPercentCells
-                && !evidence.hasOthers()
-                && evidence.missing.isEmpty()
+                && evidence.isAsDeclared()
                 && (sign.isEmpty() || sign.equals(declared))
                 && (numbers.percent().isEmpty()
                         || contract.reading().percents().get(column.name()) != Percent.FRACTION)) {
@@ -195,7 +192,7 @@ public final class Spellings {
 
     private List<Trait> affixes(ColumnEvidence evidence) {
         NumberEvidence numbers = evidence.numbers;
-        String column = Decisions.shown(evidence.column.source());
+        String column = evidence.shownHeader();
         List<Trait> traits = new ArrayList<>();
         if (numbers.has(NumberAffix.FOOTNOTE)) {
             traits.add(Trait.FOOTNOTES);
@@ -260,31 +257,29 @@ public final class Spellings {
         }
         Column column = evidence.column;
         String format = TimeTypes.format(column.type());
-        if (!evidence.hasOthers()
-                && evidence.missing.isEmpty()
-                && decisions.policy().neverWaits()) {
+        if (evidence.isAsDeclared() && decisions.policy().neverWaits()) {
             return Optional.empty();
         }
-        Optional<DateOrder> declared = DayOrder.ofFormats(
-                format,
-                one -> evidence.declaresOrder()
-                        || (DoubtPolicy.of(contract).grows() && evidence.times.hasShapeOf(one)));
+        Optional<DateOrder> declared = DayOrder.numbered(column.type())
+                .filter(one -> evidence.declaresOrder()
+                        || (DoubtPolicy.of(contract).grows() && evidence.times.hasShapeOf(one)))
+                .findFirst()
+                .flatMap(DayOrder::ofFormat);
         Optional<DateOrder> order = order(evidence, orders, declared.filter(any -> holds(Question.Kind.DATE_ORDER)));
         growing.ofTimes(evidence, order);
         boolean isReordered = declared.isPresent() && !order.equals(declared);
-        if (!evidence.hasOthers() && evidence.missing.isEmpty() && !isReordered) {
+        if (evidence.isAsDeclared() && !isReordered) {
             return Optional.empty();
         }
         if (isReordered && !evidence.hasOthers()) {
-            decisions.note(Message.of("reading.reordered").with("column", Decisions.shown(column.source())));
+            decisions.note(Message.of("reading.reordered").with("column", evidence.shownHeader()));
         }
         String usual = evidence.times.examples().stream()
                 .findFirst()
                 .map(TimeEvidence.Example::time)
                 .filter(time -> TimeTypes.isPlain(time, column.type()))
                 .filter(time -> time.date().stream()
-                        .allMatch(date -> date.day(order.orElse(DateOrder.DMY), WrittenTime.ANY_FIRST_YEAR)
-                                .isPresent()))
+                        .allMatch(date -> date.day(order.orElse(DateOrder.DMY)).isPresent()))
                 .map(time -> time.pattern(order.orElse(DateOrder.DMY)))
                 .orElse(TimeTypes.iso(column.type()));
         return Optional.of(new Spelling(
@@ -309,7 +304,7 @@ public final class Spellings {
         if (!evidence.remarked().isEmpty()) {
             traits.add(Trait.REMARKS);
             decisions.note(Message.of("reading.date-remark")
-                    .with("column", Decisions.shown(evidence.column.source()))
+                    .with("column", evidence.shownHeader())
                     .with("value", Decisions.shown(evidence.remarked())));
         }
         return traits;
@@ -358,11 +353,11 @@ public final class Spellings {
     private Optional<Spelling> ofWords(ColumnEvidence evidence) {
         if (!evidence.roundedCode().isEmpty()) {
             decisions.note(Message.of("reading.rounded-code")
-                    .with("column", Decisions.shown(evidence.column.source()))
+                    .with("column", evidence.shownHeader())
                     .with("value", evidence.roundedCode()));
         }
         return Optional.of(Spelling.of(
                         List.copyOf(evidence.missing), evidence.isPadded() ? List.of(Trait.PADDED) : List.of()))
-                .filter(any -> evidence.hasOthers() || evidence.isPadded() || !evidence.missing.isEmpty());
+                .filter(any -> !evidence.isAsDeclared() || evidence.isPadded());
     }
 }

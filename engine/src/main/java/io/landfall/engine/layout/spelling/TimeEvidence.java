@@ -65,8 +65,7 @@ public final class TimeEvidence {
         TimeEvidence others = new TimeEvidence();
         open.forEach((date, text) -> {
             if (Stream.of(DateOrder.DMY, DateOrder.MDY)
-                    .anyMatch(
-                            order -> date.day(order, WrittenTime.ANY_FIRST_YEAR).isPresent())) {
+                    .anyMatch(order -> date.day(order).isPresent())) {
                 others.open.put(date, text);
             }
         });
@@ -89,9 +88,7 @@ public final class TimeEvidence {
     Optional<DateOrder> orderWithin(List<DateOrder> orders, Predicate<LocalDate> wanted) {
         List<DateOrder> fitting = orders.stream()
                 .filter(order -> open.keySet().stream()
-                        .allMatch(date -> date.day(order, WrittenTime.ANY_FIRST_YEAR)
-                                .filter(wanted)
-                                .isPresent()))
+                        .allMatch(date -> date.day(order).filter(wanted).isPresent()))
                 .toList();
         return fitting.stream().findFirst().filter(any -> fitting.size() == 1);
     }
@@ -150,7 +147,7 @@ public final class TimeEvidence {
     Optional<Map.Entry<WrittenDate, String>> ambiguous(List<DateOrder> orders) {
         return open.entrySet().stream()
                 .filter(date -> orders.stream()
-                                .flatMap(order -> date.getKey().day(order, WrittenTime.ANY_FIRST_YEAR).stream())
+                                .flatMap(order -> date.getKey().day(order).stream())
                                 .distinct()
                                 .count()
                         > 1)
@@ -164,7 +161,7 @@ public final class TimeEvidence {
 
     private LongSummaryStatistics days(DateOrder order) {
         return open.keySet().stream()
-                .flatMap(date -> date.day(order, WrittenTime.ANY_FIRST_YEAR).stream())
+                .flatMap(date -> date.day(order).stream())
                 .mapToLong(LocalDate::toEpochDay)
                 .summaryStatistics();
     }

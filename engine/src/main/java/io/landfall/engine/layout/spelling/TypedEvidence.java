@@ -38,7 +38,7 @@ public final class TypedEvidence {
             return;
         }
         time.flatMap(WrittenTime::date)
-                .flatMap(date -> date.day(DateOrder.DMY, WrittenTime.ANY_FIRST_YEAR))
+                .flatMap(date -> date.day(DateOrder.DMY))
                 .ifPresent(day -> years.accept(day.getYear()));
         if (SpelledValue.isSerial(text)) {
             serialYears.accept(1900 + (int) (Integer.parseInt(text, 0, 5, 10) / 365.25));

@@ -138,18 +138,19 @@ class HeaderHistoryTest {
     }
 
     @Test
-    void ordersSpellingsByDateAndFindsTheColumnOfEachField() {
-        HeaderHistory history = HeaderHistory.of(List.of(
-                file(3, "Carriers;ID;Note", "Rail;c;x"),
-                file(1, "Id;Carrier", "a;Rail"),
-                file(2, "Id;Carier", "b;Air")));
-        assertThat(history.byDate()).containsExactly(1, 2, 0);
-        assertThat(history.columns())
-                .map(column -> column.stream().map(Spelling::header).toList())
-                .containsExactly(List.of("Id"), List.of("Carrier", "Carier", "Carriers"), List.of("Note"));
-        assertThat(history.columns().get(0).get(0).files()).containsExactly(1, 2, 0);
-        assertThat(history.columns().get(0).get(0).values()).containsExactly("a", "b", "c");
-        assertThat(IntStream.range(0, 3).map(field -> history.columnOf(0, field)))
-                .containsExactly(1, 0, 2);
+    void ordersSpellingsByDate() {
+        assertThat(renames(
+                        file(3, "Carriers;ID;Note", "Rail;c;x"),
+                        file(1, "Id;Carrier", "a;Rail"),
+                        file(2, "Id;Carier", "b;Air")))
+                .containsExactly("Carrier > Carriers", "Carrier > Carier");
+    }
+
+    @Test
+    void findsTheEarlierFieldThatEachLaterOneContinues() {
+        assertThat(HeaderHistory.continued(
+                        file(1, "Id;Carrier", "a;Rail").fields(),
+                        file(3, "Carriers;ID;Note", "Rail;c;x").fields()))
+                .containsExactly(1, 0, -1);
     }
 }

@@ -129,7 +129,7 @@ final class GrowContract {
             List<String> headers = newHeaders(own);
             if (!own.isEmpty()
                     && (added.containsAll(headers)
-                            || HeaderHistory.of(List.of(named(added), named(headers)))
+                            || HeaderHistory.of(named(added), named(headers))
                                     .matches()
                                     .isEmpty())) {
                 needs.put(file.copied().file(), own);
@@ -164,13 +164,10 @@ final class GrowContract {
                 .toList();
     }
 
-    private static HeaderHistory.File named(Collection<String> headers) {
-        return new HeaderHistory.File(
-                "",
-                Optional.empty(),
-                headers.stream()
-                        .map(header -> new HeaderHistory.Field(header, List.of()))
-                        .toList());
+    private static List<HeaderHistory.Field> named(Collection<String> headers) {
+        return headers.stream()
+                .map(header -> new HeaderHistory.Field(header, List.of()))
+                .toList();
     }
 
     private static void grow(ContractEditor editor, DatasetContract contract, Collection<List<Growth>> needs) {
