@@ -1,16 +1,16 @@
 package io.landfall.engine.draft;
 
 import io.landfall.engine.draft.ColumnProfile.Sign;
+import io.landfall.engine.layout.UnreadValues;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.CellKind;
-import io.landfall.engine.layout.secondlook.UnreadValues;
 import io.landfall.engine.question.DraftQuestions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The second look of a draft at its first file; see {@link UnreadValues}. */
+/** Asks about the {@link UnreadValues} in the first file of a draft. */
 final class DraftDoubts {
     private DraftDoubts() {}
 

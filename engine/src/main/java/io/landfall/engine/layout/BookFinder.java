@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
-import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
@@ -15,11 +14,10 @@ import io.landfall.engine.layout.header.DeclaredHead;
 import io.landfall.engine.layout.header.TitleParameters;
 import io.landfall.engine.layout.mark.MarkedSide;
 import io.landfall.engine.layout.row.Frame;
-import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.SkippedLines;
-import io.landfall.engine.layout.secondlook.ShownCurrencies;
-import io.landfall.engine.layout.secondlook.TitleUnit;
 import io.landfall.engine.question.TableQuestions;
+import io.landfall.engine.question.ValueQuestions;
+import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.sheet.Sheet;
@@ -31,9 +29,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Finds the tables of a workbook. Below its header a sheet is judged by the rules for text, in {@link TableFinder}. */
 public final class BookFinder {
@@ -43,9 +41,6 @@ public final class BookFinder {
     private final Decisions decisions;
     private final ColumnNames names;
     private final Map<String, String> parameters = new HashMap<>();
-
-    /** The further blocks of tables that go on to the right. */
-    private final Map<Sheet, List<Table>> further = new HashMap<>();
 
     /** Finds those of one workbook. */
     public BookFinder(Terms terms) {
@@ -59,14 +54,14 @@ public final class BookFinder {
     public List<Table> tables(int entry, Book book) throws IOException {
         SheetChoice choice = new SheetChoice(contract, decisions);
         List<Sheet> sheets = ofOneKind(choice.of(MarkedSide.of(book, decisions.marks())));
-        Map<Sheet, Table> tables = new LinkedHashMap<>();
+        Map<Sheet, List<Table>> tables = new LinkedHashMap<>();
         RepeatedSheets repeated = new RepeatedSheets();
         for (Sheet sheet : sheets) {
-            Table table = decisions.onSheet(
-                    sheets.size() > 1 ? sheet.name() : "", () -> table(entry, sheet, choice.isHeadless(sheet)));
-            tables.put(sheet, table);
+            List<Table> blocks = decisions.onSheet(
+                    sheets.size() > 1 ? sheet.name() : "", () -> blocks(entry, sheet, choice.isHeadless(sheet)));
+            tables.put(sheet, blocks);
             if (sheets.size() > 1) {
-                repeated.add(sheet, table, contract.columns());
+                repeated.add(sheet, blocks.get(0), contract.columns());
             }
         }
         for (Map.Entry<Sheet, Sheet> selection : repeated.selections().entrySet()) {
@@ -82,10 +77,7 @@ public final class BookFinder {
                 tables.remove(sheet);
             }
         }
-        return tables.entrySet().stream()
-                .flatMap(each -> Stream.concat(
-                        Stream.of(each.getValue()), further.getOrDefault(each.getKey(), List.of()).stream()))
-                .toList();
+        return tables.values().stream().flatMap(List::stream).toList();
     }
 
     /** Asks about each sheet whose title names another subject, or another unit than that of the contract, or else of the first sheet. */
@@ -106,16 +98,15 @@ public final class BookFinder {
                 .or(() -> units.values().stream().findFirst());
         List<Sheet> kept = new ArrayList<>(sheets);
         for (Map.Entry<Sheet, TitleUnit> each : units.entrySet()) {
-            Question doubt = TableQuestions.otherUnit(
-                    each.getKey().name(),
-                    each.getValue().text(),
-                    usual.orElseThrow().text());
-            if (each.getValue().differsFrom(usual.orElseThrow()) && decisions.confirms(doubt)) {
-                kept.remove(each.getKey());
+            Sheet sheet = each.getKey();
+            if (each.getValue().differsFrom(usual.orElseThrow())) {
+                subjects.remove(sheet);
+                if (decisions.confirms(TableQuestions.otherUnit(
+                        sheet.name(), each.getValue().text(), usual.get().text()))) {
+                    kept.remove(sheet);
+                }
             }
         }
-        subjects.keySet()
-                .removeIf(sheet -> units.containsKey(sheet) && units.get(sheet).differsFrom(usual.orElseThrow()));
         kept.removeAll(SheetSubjects.unwanted(List.copyOf(subjects.values()), decisions));
         return kept;
     }
@@ -125,7 +116,8 @@ public final class BookFinder {
         return parameters;
     }
 
-    private Table table(int entry, Sheet sheet, boolean isHeadless) throws IOException {
+    /** One table, or the blocks of one that goes on to the right. */
+    private List<Table> blocks(int entry, Sheet sheet, boolean isHeadless) throws IOException {
         SheetHead whole = settledHead(sheet, isHeadless);
         int[] known = new ColumnNames(whole.local(contract))
                 .matchWithPositions(whole.frame().names(), false);
@@ -133,30 +125,49 @@ public final class BookFinder {
         List<SheetHead> blocks = decisions.policy().asksAboutContent() ? SideBlocks.of(whole) : List.of();
         if (blocks.isEmpty()
                 || IntStream.of(known).skip(blocks.get(0).columns().size()).anyMatch(column -> column >= 0)) {
-            return table(entry, sheet, SideTables.settle(whole, field -> known[field] >= 0, decisions));
+            return List.of(table(entry, SideTables.settle(whole, field -> known[field] >= 0, decisions)));
         }
         decisions.note(Message.of("printed.blocks").with("count", blocks.size()));
         List<Table> tables = new ArrayList<>();
         for (SheetHead block : blocks) {
-            tables.add(table(entry, sheet, block));
+            tables.add(table(entry, block));
         }
-        further.put(sheet, tables.subList(1, tables.size()));
-        return tables.get(0);
+        return tables;
     }
 
-    private Table table(int entry, Sheet sheet, SheetHead head) throws IOException {
+    private Table table(int entry, SheetHead head) throws IOException {
         TitleParameters.add(parameters, head.parameters(), contract);
         Table table =
                 new TableFinder(new Terms(head.local(contract), decisions, terms.declared())).ofSheet(entry, head);
         SkippedLines skipped = new SkippedLines(table.lines().skipped());
-        LeftOut hidden = LineAccount.of(
-                LeftOut.Kind.BLANK,
-                sheet.hiddenLines().filter(line -> line >= table.lines().body() && !skipped.contains(line)));
-        if (hidden.count() > 0) {
-            decisions.note(Message.of("sheet.hidden-rows").with("lines", Phrases.some(hidden.first(), hidden.count())));
+        IntPredicate isRow = line -> line >= table.lines().body() && !skipped.contains(line);
+        List<Long> hidden =
+                head.sheet().hiddenLines().filter(isRow).asLongStream().boxed().toList();
+        if (!hidden.isEmpty()) {
+            decisions.note(Message.of("sheet.hidden-rows").with("lines", Phrases.first(hidden, LeftOut.MAX_NAMED)));
         }
-        ShownCurrencies.check(sheet, head.frame(), table, terms);
+        checkCurrencies(head, table.fields().columnOfField(), isRow);
         return table;
+    }
+
+    /** Asks about a column whose cells show several currencies only through their formats, unless its rows name them. The bare numbers would be added up. */
+    private void checkCurrencies(SheetHead head, int[] columnOfField, IntPredicate isRow) throws IOException {
+        for (int field = 0; field < columnOfField.length; field++) {
+            List<String> currencies = head.sheet().signs(field, isRow).stream()
+                    .map(Vocabulary::currency)
+                    .filter(code -> !code.isEmpty())
+                    .distinct()
+                    .toList();
+            if (columnOfField[field] >= 0
+                    && currencies.size() > 1
+                    && head.frame().below().stream()
+                            .flatMap(row -> row.texts().stream())
+                            .map(Vocabulary::currency)
+                            .noneMatch(currencies::contains)) {
+                Column column = contract.columns().get(columnOfField[field]);
+                decisions.confirms(ValueQuestions.shownCurrencies(head.frame().scope(), column, currencies));
+            }
+        }
     }
 
     /** Where the table of a sheet is, with all that stands beside it. */
@@ -174,7 +185,7 @@ public final class BookFinder {
             throw new UnreadableFileException("empty", Message.of("text.empty"));
         }
         boolean hasHeader = contract.csv().header().present();
-        int declared = SheetHead.before(rows, contract.csv().header().skipLines() + 1L);
+        int declared = Frame.before(rows, contract.csv().header().skipLines() + 1L);
         if (decisions.policy().neverWaits() && declared < rows.size()) {
             Frame frame = Frame.of(rows, declared, declared + (hasHeader ? 1 : 0));
             if (2 * names.count(frame.names()) > names.inFile().size()

@@ -8,6 +8,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.question.ValueQuestions;
+import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.sheet.Sheet;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,14 +44,17 @@ final class MergedAmounts {
     /** By the index of the contract's column. Repeated headers and totals are merged too, but are no rows. */
     private static Map<Integer, Sheet.Merge> firstMerges(SheetHead head, int[] columnOfField, Terms terms)
             throws IOException {
-        Map<Integer, Integer> numbers = IntStream.range(0, columnOfField.length)
+        Set<Integer> numbers = IntStream.range(0, columnOfField.length)
                 .filter(field -> columnOfField[field] >= 0
-                        && isNumber(terms.contract().columns().get(columnOfField[field])))
-                .boxed()
-                .collect(Collectors.toMap(head.columns()::get, field -> field));
+                        && SpelledValue.isNumber(terms.contract()
+                                .columns()
+                                .get(columnOfField[field])
+                                .type()))
+                .mapToObj(head.columns()::get)
+                .collect(Collectors.toSet());
         Map<Long, List<Sheet.Merge>> byLine = head.sheet().merges().stream()
                 .filter(merge -> merge.top() >= head.frame().bodyLine()
-                        && numbers.containsKey(merge.left())
+                        && numbers.contains(merge.left())
                         && IntStream.rangeClosed(merge.top() + 1, merge.bottom())
                                 .anyMatch(head.sheet()::hasLine))
                 .collect(Collectors.groupingBy(merge -> (long) merge.top()));
@@ -67,12 +72,6 @@ final class MergedAmounts {
             });
         }
         return first;
-    }
-
-    private static boolean isNumber(Column column) {
-        return column.type() instanceof ColumnType.Int64
-                || column.type() instanceof ColumnType.Decimal
-                || column.type() instanceof ColumnType.Float64;
     }
 
     private static boolean countsOnce(Column column, Sheet.Merge merge, SheetHead head, Terms terms)

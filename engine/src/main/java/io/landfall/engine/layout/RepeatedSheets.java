@@ -2,11 +2,11 @@ package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.reading.Table;
-import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.value.Periods;
 import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.CellType;
+import io.landfall.format.record.Grid;
 import io.landfall.format.sheet.Sheet;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -52,20 +52,19 @@ final class RepeatedSheets {
     }
 
     void add(Sheet sheet, Table table, List<Column> columns) throws IOException {
-        SkippedLines skipped = new SkippedLines(table.lines().skipped());
+
         long[] hash = {0};
         IntStream.Builder rows = IntStream.builder();
         Map<Integer, Double> sums = new HashMap<>();
-        sheet.grid(table.fields().columnOfField(), table.lines().body(), true).read(row -> {
-            if (!skipped.contains(row.line())) {
-                int own = row.cells().hashCode();
-                rows.add(own);
-                hash[0] = hash[0] * 0x100000001B3L + own;
-                for (int column = 0; column < row.size(); column++) {
-                    if (row.type(column) == CellType.NUMBER
-                            && SpelledValue.isNumber(columns.get(column).type())) {
-                        sums.merge(column, Double.valueOf(row.text(column)), Double::sum);
-                    }
+        Grid body = sheet.grid(table.fields().columnOfField(), table.lines().body(), true);
+        TableFinder.without(body, table.lines()).read(row -> {
+            int own = row.cells().hashCode();
+            rows.add(own);
+            hash[0] = hash[0] * 0x100000001B3L + own;
+            for (int column = 0; column < row.size(); column++) {
+                if (row.type(column) == CellType.NUMBER
+                        && SpelledValue.isNumber(columns.get(column).type())) {
+                    sums.merge(column, Double.valueOf(row.text(column)), Double::sum);
                 }
             }
             return true;

@@ -71,20 +71,17 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
 
     /** Finds the first table of a sheet without a contract. */
     static SheetHead guess(Sheet sheet, Decisions decisions) throws IOException {
-        return of(sheet, sheet.columns()).guessed(decisions);
+        SheetHead head = of(sheet, sheet.columns());
+        Optional<Frame> marked = head.marked(decisions);
+        return head.with(
+                marked.isPresent()
+                        ? marked.get()
+                        : head.withMerges(GuessedHeader.find(firstTable(head.frame.rows()), decisions)));
     }
 
     /** The frame that marks give it. */
     Optional<Frame> marked(Decisions decisions) throws IOException {
         return MarkedText.frame(sheet.grid(fieldOfColumn(columns, margin), 1, false), decisions.marks());
-    }
-
-    SheetHead guessed(Decisions decisions) throws IOException {
-        Optional<Frame> marked = marked(decisions);
-        if (marked.isPresent()) {
-            return with(marked.get());
-        }
-        return with(withMerges(GuessedHeader.find(firstTable(frame.rows()), decisions)));
     }
 
     /** The rows before a second table, which would blur what the first one looks like. */
@@ -99,7 +96,7 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
             if (row.filled() < 2) {
                 continue;
             }
-            if (row.texts().stream().anyMatch(text -> CellKind.of(text).isTyped())) {
+            if (hasValue(row)) {
                 data += header >= 0 && row.filled() >= least && gap < 0 && FormRows.isBelow(row, rows.get(header))
                         ? 1
                         : 0;
@@ -119,11 +116,12 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
         return data <= MAX_SMALL_LIST
                 && 4L * data
                         <= below.stream()
-                                .filter(row -> row.filled() > 1
-                                        && row.texts().stream()
-                                                .anyMatch(text ->
-                                                        CellKind.of(text).isTyped()))
+                                .filter(row -> row.filled() > 1 && hasValue(row))
                                 .count();
+    }
+
+    private static boolean hasValue(Row row) {
+        return row.texts().stream().anyMatch(text -> CellKind.of(text).isTyped());
     }
 
     /** A frame with all rows that the merged cells of its header cover. */
@@ -145,18 +143,13 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
             }
         }
         List<Row> rows = found.rows();
-        int from = before(rows, top);
-        int to = before(rows, bottom + 1);
+        int from = Frame.before(rows, top);
+        int to = Frame.before(rows, bottom + 1);
         if (to - from == found.header().size()) {
             return found;
         }
         Frame taller = Frame.of(rows, from, to);
         return taller.withUnits(UnitRows.count(taller.below(), taller.shape()));
-    }
-
-    /** How many of the rows are above a line. */
-    static int before(List<Row> rows, long line) {
-        return (int) rows.stream().filter(row -> row.line() < line).count();
     }
 
     SheetHead with(Frame other) {
@@ -254,14 +247,8 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
 
     /** The same for the values of a total. */
     Total onSheet(Total total) {
-        int[] fields = fieldOfColumn(columns, List.of());
         Map<String, String> values = new HashMap<>();
-        for (int column = 0; column < fields.length; column++) {
-            String value = total.values().get(String.valueOf(fields[column]));
-            if (value != null) {
-                values.put(String.valueOf(column), value);
-            }
-        }
+        total.values().forEach((field, text) -> values.put(String.valueOf(columns.get(Integer.parseInt(field))), text));
         return total.withValues(values);
     }
 

@@ -32,11 +32,7 @@ final class SideBlocks {
                     at == 0 ? 0 : named.get(at),
                     at + width < named.size() ? named.get(at + width) : names.size(),
                     at == 0 ? head.margin() : List.of());
-            boolean isApart = at > 0
-                    && SideTables.isGap(
-                            head,
-                            head.columns().get(named.get(at - 1)),
-                            head.columns().get(named.get(at)));
+            boolean isApart = at > 0 && SideTables.isGap(head, named.get(at - 1), named.get(at));
             if (at > 0 && !continues(block, blocks.get(blocks.size() - 1), isApart)) {
                 return List.of();
             }

@@ -39,10 +39,7 @@ final class SideTables {
                 .boxed()
                 .toList();
         List<Integer> gaps = IntStream.range(1, named.size())
-                .filter(i -> isGap(
-                        head,
-                        head.columns().get(named.get(i - 1)),
-                        head.columns().get(named.get(i))))
+                .filter(i -> isGap(head, named.get(i - 1), named.get(i)))
                 .boxed()
                 .toList();
         // Report generators put empty columns between most columns of one table.
@@ -58,7 +55,7 @@ final class SideTables {
             boolean areSameRows = areSpacers
                     || (!left.isEmpty()
                             && (left.last().equals(right.last())
-                                    || (right.last() < left.last() && hasCell(head, left.last(), field))
+                                    || (right.last() < left.last() && hasCellsBeside(head, Set.of(left.last()), field))
                                     || (right.containsAll(left)
                                             && right.headSet(left.last()).size() >= left.size())));
             boolean wantsRight = IntStream.range(field, names.size()).anyMatch(isWanted);
@@ -83,10 +80,6 @@ final class SideTables {
         return head;
     }
 
-    private static boolean hasCell(SheetHead head, long line, int from) {
-        return head.frame().below().stream().anyMatch(row -> row.line() == line && row.extent() > from);
-    }
-
     /** Whether nearly all of some lines have a cell from a field on. */
     private static boolean hasCellsBeside(SheetHead head, Set<Long> lines, int from) {
         long beside = head.frame().below().stream()
@@ -95,7 +88,9 @@ final class SideTables {
         return 4 * beside >= 3L * lines.size();
     }
 
-    static boolean isGap(SheetHead head, int left, int right) {
+    static boolean isGap(SheetHead head, int leftField, int rightField) {
+        int left = head.columns().get(leftField);
+        int right = head.columns().get(rightField);
         int before = head.columns().indexOf(right - 1);
         return right - left > 1
                 && (before < 0 || head.frame().shape().kinds().get(before) == CellKind.EMPTY)

@@ -31,8 +31,6 @@ import io.landfall.engine.layout.row.RowLengths;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.layout.row.UnitRows;
-import io.landfall.engine.layout.secondlook.TitleUnit;
-import io.landfall.engine.layout.secondlook.UnreadValues;
 import io.landfall.engine.layout.spelling.Spellings;
 import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.value.TotalLabel;
@@ -57,26 +55,13 @@ public final class TableFinder {
 
     /** A frame with its rows of units, the column of each field, and the fields that the contract does not name. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Columns(Frame frame, int[] ofField, List<Integer> unknown) {}
+    record Columns(Frame frame, int[] ofField, List<Integer> unknown) {}
 
     /** What a text or a sheet is like above its body; see {@link TextHead}. */
     private record Source(int entry, Syntax syntax, long firstLine, boolean asDeclared) {}
 
-    /** A text whose columns are known. */
-    public static final class Matched {
-        private final TextHead head;
-        private final Columns columns;
-
-        private Matched(TextHead head, Columns columns) {
-            this.head = head;
-            this.columns = columns;
-        }
-
-        /** Its head, with the rows of units. */
-        public TextHead head() {
-            return head;
-        }
-
+    /** A text whose columns are known. Its head has the rows of units. */
+    public record Matched(TextHead head, Columns columns) {
         /** What its title lines say. */
         public Map<String, String> parameters() {
             return TitleParameters.of(head.frame().titles());
@@ -212,14 +197,15 @@ public final class TableFinder {
         sorted.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
         decisions.check(FileChecks.ofTotal(sorted.total()));
         Lines lines = sorted.account().lines(frame);
-        UnreadValues.check(without(records, lines), frame, columns.ofField(), terms);
-        FormLines.check(records, without(records, lines), columns.ofField(), terms);
+        Grid rows = without(records, lines);
+        UnreadValues.check(rows, frame, columns.ofField(), terms);
+        FormLines.check(records, rows, columns.ofField(), terms);
         PeriodAbove.note(frame, decisions);
         List<Integer> filled = WrittenOnce.settle(frame, lines, field -> columns.ofField()[field] >= 0, decisions);
         RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
         Spellings spellings = new Spellings(terms, columns.ofField(), frame.scope(), head.asDeclared());
         NewFields added = new NewFields(contract, frame.names(), columns.unknown());
-        without(records, lines).read(row -> {
+        rows.read(row -> {
             lengths.add(row);
             if (!row.misquoted()
                     && row.extent() <= shape.width()

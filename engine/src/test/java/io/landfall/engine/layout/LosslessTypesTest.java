@@ -13,7 +13,6 @@ import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.row.Frame;
-import io.landfall.engine.layout.secondlook.UnreadValues;
 import io.landfall.engine.trial.WiderContract;
 import io.landfall.engine.value.ValuesInText;
 import io.landfall.format.record.Grid;

@@ -271,11 +271,11 @@ public final class Decisions {
 
     /** A search on one sheet. */
     public interface Search {
-        Table run() throws IOException;
+        List<Table> run() throws IOException;
     }
 
     /** Runs a search, and names the sheet in its notes, its question and its refusal, unless the name is empty. */
-    public Table onSheet(String name, Search search) throws IOException {
+    public List<Table> onSheet(String name, Search search) throws IOException {
         sheet = name;
         try {
             return search.run();

@@ -47,7 +47,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
             Grid whole, Frame frame, RowShape shape, Decisions decisions, boolean sampled, Set<Long> formLines)
             throws IOException {
         MarkedRows marked = MarkedRows.of(whole, frame, decisions);
-        PrintedLines printed = PrintedLines.settle(marked.others(whole), frame, shape, decisions);
+        PrintedLines printed = new PrintedLines(marked.others(whole), frame, shape, decisions);
         boolean mayHaveSide = !decisions.policy().neverWaits();
         Body body = new Body(printed.without(whole), frame, shape, row -> {
             if (marked.leftOut().containsKey(row.line())) {

@@ -25,32 +25,28 @@ final class PrintedLines {
     private List<PageBreaks.Found> breaks = List.of();
     private List<Row> continued = List.of();
 
-    private PrintedLines() {}
-
-    static PrintedLines settle(Grid body, Frame frame, RowShape shape, Decisions decisions) throws IOException {
-        PrintedLines printed = new PrintedLines();
-        List<PageBreaks.Found> breaks = PageBreaks.find(body, frame, shape);
-        List<Row> between = breaks.stream().map(PageBreaks.Found::row).toList();
-        if (!breaks.isEmpty()
+    /** Finds them, and asks about them. */
+    PrintedLines(Grid body, Frame frame, RowShape shape, Decisions decisions) throws IOException {
+        List<PageBreaks.Found> found = PageBreaks.find(body, frame, shape);
+        List<Row> between = found.stream().map(PageBreaks.Found::row).toList();
+        if (!found.isEmpty()
                 && (decisions.policy().asksAboutContent()
                         || decisions.confirms(LineQuestions.leaveOut(
                                 Lines.PAGES, frame.scope(), named(between), Advice.LEAVE_OUT)))) {
-            printed.breaks = breaks;
-            between.forEach(row -> printed.lines.add(row.line()));
+            breaks = found;
+            between.forEach(row -> lines.add(row.line()));
         }
-        List<Row> continued = ContinuedLines.find(printed.without(body), frame, shape, printed.lines);
-        if (!continued.isEmpty()
+        List<Row> texts = ContinuedLines.find(without(body), frame, shape, lines);
+        if (!texts.isEmpty()
                 && decisions.confirms(LineQuestions.continued(
-                        frame.scope(), continued.get(0).texts().get(0), named(continued)))) {
-            printed.continued = continued;
-            continued.forEach(row -> printed.lines.add(row.line()));
+                        frame.scope(), texts.get(0).texts().get(0), named(texts)))) {
+            continued = texts;
+            continued.forEach(row -> lines.add(row.line()));
         }
-        return printed;
     }
 
     private static Message named(List<Row> rows) {
-        return Phrases.some(
-                rows.stream().limit(LeftOut.MAX_NAMED).map(Row::line).toList(), rows.size());
+        return Phrases.first(rows.stream().map(Row::line).toList(), LeftOut.MAX_NAMED);
     }
 
     Grid without(Grid body) {

@@ -90,14 +90,7 @@ final class RowChecks {
                 : new Check(
                         Kind.NOTHING_LEFT_BEHIND,
                         State.FAILS,
-                        Message.of("check.nothing-left.lines")
-                                .with(
-                                        "lines",
-                                        Phrases.some(
-                                                left.stream()
-                                                        .limit(LeftOut.MAX_NAMED)
-                                                        .toList(),
-                                                left.size())));
+                        Message.of("check.nothing-left.lines").with("lines", Phrases.first(left, LeftOut.MAX_NAMED)));
     }
 
     private static boolean isLikeARow(Row row, RowShape shape) {

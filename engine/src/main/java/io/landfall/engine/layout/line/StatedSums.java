@@ -256,11 +256,9 @@ final class StatedSums {
 
     /** The total of all rows: the last that agrees, or else the last line that claims to be it. */
     Optional<Total> total() {
-        List<Compared> whole = compared.stream()
-                .filter(each -> each.span.isWhole() && (each.line.isLabelled() || !each.isWrong()))
-                .filter(each -> each.line.isLabelled() || each.check.matches() > 0)
-                .toList();
-        return whole.stream()
+        return compared.stream()
+                .filter(each -> each.span.isWhole())
+                .filter(each -> each.line.isLabelled() || (!each.isWrong() && each.check.matches() > 0))
                 .max(Comparator.comparing((Compared each) -> each.check.verdict() == Verdict.AGREES)
                         .thenComparing(each -> each.line.isLabelled())
                         .thenComparingInt(each -> each.line.index))

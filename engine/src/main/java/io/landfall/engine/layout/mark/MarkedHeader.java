@@ -108,8 +108,7 @@ public final class MarkedHeader {
                 first = Math.min(first, found.get());
             }
         }
-        long body = first;
-        int from = (int) rows.stream().filter(row -> row.line() < body).count();
+        int from = Frame.before(rows, first);
         return from < rows.size() ? Frame.of(rows, from, from) : usual;
     }
 }

@@ -115,6 +115,11 @@ public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<St
                         .sum();
     }
 
+    /** How many of some rows are above a line. */
+    public static int before(List<Row> rows, long line) {
+        return (int) rows.stream().filter(row -> row.line() < line).count();
+    }
+
     /** All of its rows. */
     public List<Row> rows() {
         return Stream.of(titles, header, units, below).flatMap(List::stream).toList();

@@ -82,13 +82,10 @@ public final class LineAccount {
     }
 
     private static LeftOut both(LeftOut one, LeftOut other) {
-        return new LeftOut(
+        return some(
                 one.kind(),
                 one.count() + other.count(),
-                Stream.concat(one.first().stream(), other.first().stream())
-                        .sorted()
-                        .limit(LeftOut.MAX_NAMED)
-                        .toList());
+                Stream.concat(one.first().stream(), other.first().stream()).sorted());
     }
 
     /**
@@ -113,21 +110,15 @@ public final class LineAccount {
     /** Counts lines, and keeps the first few. */
     public static LeftOut of(Kind kind, IntStream lines) {
         int[] all = lines.toArray();
-        return new LeftOut(
-                kind,
-                all.length,
-                IntStream.of(all)
-                        .limit(LeftOut.MAX_NAMED)
-                        .asLongStream()
-                        .boxed()
-                        .toList());
+        return some(kind, all.length, IntStream.of(all).asLongStream().boxed());
     }
 
     private static LeftOut span(Kind kind, long from, long to) {
-        return new LeftOut(
-                kind,
-                to - from,
-                LongStream.range(from, to).limit(LeftOut.MAX_NAMED).boxed().toList());
+        return some(kind, to - from, LongStream.range(from, to).boxed());
+    }
+
+    private static LeftOut some(Kind kind, long count, Stream<Long> lines) {
+        return new LeftOut(kind, count, lines.limit(LeftOut.MAX_NAMED).toList());
     }
 
     /** Sets {@link Lines#groups()}. */

@@ -7,13 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Check.State;
-import io.landfall.contract.reading.Fields;
-import io.landfall.contract.reading.Lines;
-import io.landfall.contract.reading.Syntax;
-import io.landfall.contract.reading.Table;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReportedChecksTest {
@@ -47,8 +43,7 @@ class ReportedChecksTest {
     private void report(String sheet, State state, String detail) throws IOException {
         decisions.onSheet(sheet, () -> {
             decisions.check(new Check(OWN_TOTAL, state, Message.text(detail)));
-            return new Table(
-                    0, Syntax.ofRecords(""), Lines.NONE, Fields.of(new int[0]), Map.of(), Optional.empty(), false);
+            return List.of();
         });
     }
 }

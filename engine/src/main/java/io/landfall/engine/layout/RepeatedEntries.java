@@ -1,4 +1,4 @@
-package io.landfall.engine.layout.secondlook;
+package io.landfall.engine.layout;
 
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.question.TableQuestions;
@@ -52,7 +52,8 @@ public final class RepeatedEntries {
             if (other != null
                     && !other.file().equals(file)
                     && shared.merge(other, 1, Integer::sum) > Math.max(1, Math.min(other.rows(), own.size()) / SHARE)) {
-                ask(file, other.file());
+                isDecided = true;
+                decisions.confirms(TableQuestions.zipRepeats(file, other.file()));
                 return;
             }
         }
@@ -61,11 +62,6 @@ public final class RepeatedEntries {
             oldest.next();
             oldest.remove();
         }
-    }
-
-    private void ask(String file, String other) throws IOException {
-        isDecided = true;
-        decisions.confirms(TableQuestions.zipRepeats(file, other));
     }
 
     private static long hash(Row row) {

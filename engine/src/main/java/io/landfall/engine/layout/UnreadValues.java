@@ -1,4 +1,4 @@
-package io.landfall.engine.layout.secondlook;
+package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
@@ -54,7 +54,7 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
     public record Sign(String subject, Message text, boolean isUsable) {}
 
     /** Reports on the rows of a file, and asks about them if its contract has left that open. */
-    public static void check(Grid rows, Frame frame, int[] columnOfField, Terms terms) throws IOException {
+    static void check(Grid rows, Frame frame, int[] columnOfField, Terms terms) throws IOException {
         DatasetContract contract = terms.contract();
         boolean isOpen = contract.reading().open().contains(TOPIC);
         if (!isOpen && !DoubtPolicy.of(contract).grows()) {

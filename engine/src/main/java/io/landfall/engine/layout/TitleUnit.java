@@ -1,4 +1,4 @@
-package io.landfall.engine.layout.secondlook;
+package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
@@ -73,7 +73,7 @@ public record TitleUnit(String text, String scale, String measure) {
     }
 
     /** The unit above a table. A currency says nothing if the rows name their own. */
-    public static Optional<TitleUnit> above(Frame frame) {
+    static Optional<TitleUnit> above(Frame frame) {
         return in(TitleParameters.of(frame.titles()).values())
                 .filter(unit -> !unit.scale().isEmpty()
                         || frame.below().stream()
@@ -83,18 +83,18 @@ public record TitleUnit(String text, String scale, String measure) {
     }
 
     /** That of {@code landfall.titleUnit}. */
-    public static Optional<TitleUnit> declared(DatasetContract contract) {
+    static Optional<TitleUnit> declared(DatasetContract contract) {
         return in(contract.reading().titleUnit().stream().toList());
     }
 
     /** Whether numbers in both units can't be added. */
-    public boolean differsFrom(TitleUnit other) {
+    boolean differsFrom(TitleUnit other) {
         return !scale.equals(other.scale)
                 || (!measure.isEmpty() && !other.measure.isEmpty() && !measure.equals(other.measure));
     }
 
     /** Asks if a table has another unit than the contract, or a scale of which the contract knows nothing. */
-    public static void check(Frame frame, Terms terms) throws UnreadableFileException {
+    static void check(Frame frame, Terms terms) throws UnreadableFileException {
         Optional<TitleUnit> found = above(frame);
         if (found.isEmpty()) {
             return;
