@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,6 +22,7 @@ public final class Vocabulary {
     private static final List<Properties> LANGUAGES =
             Stream.of("en", "ru", "de").map(Vocabulary::load).toList();
     private static final Map<Meaning, Set<String>> WORDS = words();
+    private static final Map<Meaning, List<String>> SPACED = new ConcurrentHashMap<>();
     private static final Map<String, Integer> MONTHS = months();
     private static final Map<String, String> CURRENCIES = synonyms("currencies");
     private static final Map<String, String> SCALES = synonyms("scales");
@@ -172,10 +174,20 @@ public final class Vocabulary {
     /** Whether a header has one of the words. */
     public static boolean occursIn(Meaning meaning, String header) {
         String words = " " + wordsOf(header) + " ";
+        for (String word : SPACED.computeIfAbsent(meaning, Vocabulary::spaced)) {
+            if (words.contains(word)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Each word between spaces; a stem has none at its end. */
+    private static List<String> spaced(Meaning meaning) {
         return of(meaning).stream()
                 .filter(word -> !word.isEmpty())
-                .anyMatch(word ->
-                        words.contains(" " + (word.endsWith("*") ? word.substring(0, word.length() - 1) : word + " ")));
+                .map(word -> " " + (word.endsWith("*") ? word.substring(0, word.length() - 1) : word + " "))
+                .toList();
     }
 
     /** Whether a text starts with one of the words. */

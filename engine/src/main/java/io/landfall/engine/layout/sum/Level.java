@@ -1,8 +1,10 @@
 package io.landfall.engine.layout.sum;
 
 import io.landfall.engine.value.Rounding;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -118,37 +120,40 @@ final class Level {
                 .toArray();
     }
 
-    /** Whether a line may be the sum of a longer run than this one. */
-    boolean hasRoom(int place, int from, int to) {
-        int balance = 0;
-        for (int column = 0; column < columns.length; column++) {
-            double size = Math.abs(value(place, column));
-            if (size > 0) {
-                // A later part may be a return.
-                balance += Math.abs(sum(place, from, to, column)) < 1.5 * size ? 3 : -1;
+    /** A bit for each length of run, at most 63, that a line may be the sum of. A step of 1 takes the runs above it, -1 those below. */
+    long nearRuns(int place, int step, int most, boolean mayMove) {
+        double[] wholes = new double[columns.length];
+        Arrays.setAll(wholes, column -> value(place, column));
+        int longest = Math.min(most, step > 0 ? place : lines.length - 1 - place);
+        long runs = 0;
+        for (int count = 1, room = 1; count <= longest && room > 0; count++) {
+            int from = step > 0 ? place - count : place + 1;
+            room = 0; // generous, since a later part may be a return
+            for (int column = 0; column < wholes.length; column++) {
+                double sum = before[column][from + count] - before[column][from];
+                room += Math.abs(wholes[column]) > 0 ? (Math.abs(sum) < 1.5 * Math.abs(wholes[column]) ? 3 : -1) : 0;
+                runs |= mayMove || isNear(wholes[column], sum, column) ? 1L << count : 0;
             }
         }
-        return balance > 0;
+        return runs;
     }
 
     /**
-     * Empty if no column agrees.
+     * Empty if no column agrees, or if the run is a single line from which the line differs in several columns.
      *
      * @param mayMove whether a sum may stand in another column than its parts
      */
     Optional<Agreement> compare(int place, int from, int to, boolean mayMove) {
-        int[] sources = null;
+        boolean agrees = false;
+        int missed = 0;
         for (int column = 0; column < columns.length; column++) {
-            int source = source(place, from, to, column, mayMove);
-            if (source >= 0 && sources == null) {
-                sources = new int[columns.length];
-                Arrays.fill(sources, -1);
-            }
-            if (sources != null) {
-                sources[column] = source;
-            }
+            boolean hasSource = source(place, from, to, column, mayMove) >= 0;
+            boolean differs = Math.abs(value(place, column) - sum(place, from, to, column)) > units[column] / 2;
+            agrees |= hasSource;
+            missed += differs && !hasSource && !repeated.get(column) ? 1 : 0;
         }
-        return sources == null ? Optional.empty() : Optional.of(agreement(place, from, to, sources));
+        boolean mayBeSum = agrees && (to - from > 1 || missed < 2);
+        return mayBeSum ? Optional.of(agreement(place, from, to, mayMove, missed)) : Optional.empty();
     }
 
     /** The column whose sum a cell has, or -1. */
@@ -172,26 +177,27 @@ final class Level {
         return Math.abs(whole - sum) <= NEAR * Math.abs(whole) + (units[column] < 1 ? 2.5 * units[column] : 0);
     }
 
-    private Agreement agreement(int place, int from, int to, int[] sources) {
-        Proof[] proofs = IntStream.range(0, columns.length)
-                .filter(column -> sources[column] >= 0)
-                .mapToObj(column -> proof(value(place, column), place, from, to, sources[column]))
-                .sorted((one, other) -> Double.compare(other.evidence, one.evidence))
-                .toArray(Proof[]::new);
-        int missed = (int) IntStream.range(0, columns.length)
-                .filter(column -> sources[column] < 0
-                        && !repeated.get(column)
-                        && Math.abs(value(place, column) - sum(place, from, to, column)) > units[column] / 2)
-                .count();
+    private Agreement agreement(int place, int from, int to, boolean mayMove, int missed) {
+        List<Proof> proofs = new ArrayList<>();
+        for (int column = 0; column < columns.length; column++) {
+            int source = source(place, from, to, column, mayMove);
+            if (source >= 0) {
+                proofs.add(proof(value(place, column), place, from, to, source));
+            }
+        }
+        proofs.sort((one, other) -> Double.compare(other.evidence, one.evidence));
         double evidence = -COST_OF_MISS * missed;
         int exact = 0;
         int parts = 0;
-        for (int at = 0; at < proofs.length; at++) {
-            Proof proof = proofs[at];
-            boolean isNew = Arrays.stream(proofs, at + 1, proofs.length).noneMatch(proof::isProportional);
+        for (int at = 0; at < proofs.size(); at++) {
+            Proof proof = proofs.get(at);
+            boolean isNew = true;
+            boolean hasOtherParts = false;
+            for (int other = 0; other < proofs.size(); other++) {
+                isNew &= other <= at || !proof.isProportional(proofs.get(other));
+                hasOtherParts |= proofs.get(other).parts > 1 || proofs.get(other).lastPart != proof.lastPart;
+            }
             // Columns of successive years are nearly the same, so that one near agreement brings others.
-            boolean hasOtherParts =
-                    Arrays.stream(proofs).anyMatch(other -> other.parts > 1 || other.lastPart != proof.lastPart);
             boolean counts = proof.parts > 1 ? isNew : to - from == 1 || (hasOtherParts && proof.isExact);
             evidence += counts && (proof.isExact || at - exact < 3) ? proof.evidence : 0;
             exact += proof.isExact ? 1 : 0;
@@ -252,7 +258,7 @@ final class Level {
     }
 
     private static double commonDivisor(double one, double other) {
-        return other == 0 ? one : commonDivisor(other, one % other);
+        return other == 0 || one == 1 ? one : commonDivisor(other, one % other);
     }
 
     private static double withoutZeros(double digits) {

@@ -137,17 +137,15 @@ final class Matches {
     }
 
     private void compareNearby(int place, int step) {
-        for (int count = 1; count <= WINDOW; count++) {
-            int far = place - step * count;
-            if (far < 0 || far >= level.size()) {
-                return;
-            }
+        for (long runs = level.nearRuns(place, step, WINDOW, mayMove(place)); runs != 0; runs &= runs - 1) {
+            int count = Long.numberOfTrailingZeros(runs);
             // The sums of longer and longer runs pass any large number at some place.
-            compare(place, far, COST_ELSEWHERE + 2 * Math.log10(Math.max(1, count / 3.0)));
-            if (!level.hasRoom(place, Math.min(far, place + 1), Math.max(far + 1, place))) {
-                return;
-            }
+            compare(place, place - step * count, COST_ELSEWHERE + 2 * Math.log10(Math.max(1, count / 3.0)));
         }
+    }
+
+    private boolean mayMove(int place) {
+        return isHinted(place) && clues.mayMove(level.line(place));
     }
 
     private static void remember(Deque<Integer> edges, int place) {
@@ -189,12 +187,10 @@ final class Matches {
         }
         int from = Math.min(far, place + 1);
         int to = Math.max(far + 1, place);
-        Agreement agreement = level.compare(place, from, to, isHinted(place) && clues.mayMove(level.line(place)))
-                .orElse(null);
+        Agreement agreement = level.compare(place, from, to, mayMove(place)).orElse(null);
         boolean isCopy = to - from == 1;
         boolean isSettled = !known.isEmpty() && (isSum(place) || isSum(from));
-        if (agreement == null
-                || (isCopy && (isSettled || agreement.exact() <= agreement.missed() || agreement.missed() > 1))) {
+        if (agreement == null || (isCopy && (isSettled || agreement.exact() <= agreement.missed()))) {
             return;
         }
         // Two equal rows are common. That a line repeats a sum, or that a bold line repeats its item, is not.
