@@ -7,13 +7,12 @@ import io.landfall.engine.layout.sum.Sum;
 import io.landfall.engine.layout.sum.SumFinder;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Adds what the arithmetic shows to the signs of the lines, and lets the {@link Grammar} give them their roles. */
 final class Evidence implements Clues {
     /** The signs that each reading gives anew. */
-    private static final Set<Sign> OF_READING = Set.of(
+    private static final List<Sign> OF_READING = List.of(
             Sign.OUTLINED,
             Sign.DIFFERENCE,
             Sign.LARGE,
@@ -104,14 +103,13 @@ final class Evidence implements Clues {
     private List<Sum> weigh() {
         hints = new double[lines.size()];
         for (Line line : lines) {
-            line.signs.removeAll(OF_READING);
+            OF_READING.forEach(sign -> line.set(sign, false));
             line.evidence = 0;
             line.isProven = false;
-            double hint = line.odds(Role.SUM) - PRIOR;
             boolean isRow = line.isFixed
                     || line.hasAny(Sign.ABOVE_ITS_PART, Sign.STATISTIC_WORD)
                     || (hasOnlyRows && line.isUsual());
-            hints[line.index] = isRow ? Double.NEGATIVE_INFINITY : hint;
+            hints[line.index] = isRow ? Double.NEGATIVE_INFINITY : line.odds(Role.SUM) - PRIOR;
         }
         List<Sum> sums = SumFinder.find(body.figures, this);
         sums.forEach(this::signSum);

@@ -1,17 +1,20 @@
 package io.landfall.engine.layout.line;
 
-import java.util.EnumSet;
-import java.util.Set;
-
 /** A record of a body that is not blank, with its signs and its role in the reading so far. */
+@SuppressWarnings("EnumOrdinal") // never stored
 final class Line {
+    private static final Sign[] SIGNS = Sign.values();
+
     /** Its place among the lines of the body, from 0. */
     final int index;
 
     /** Its line in the file. */
     final long number;
 
-    final Set<Sign> signs = EnumSet.of(Sign.ANY);
+    /** A bit for each sign. A table may have so many lines that a set for each would be slow. */
+    private long firstSigns = 1L << Sign.ANY.ordinal();
+
+    private long lastSigns;
 
     /** Equal for lines with the same filled cells, indent and type. */
     int look;
@@ -45,12 +48,12 @@ final class Line {
     }
 
     boolean has(Sign sign) {
-        return signs.contains(sign);
+        return ((sign.ordinal() < Long.SIZE ? firstSigns : lastSigns) & (1L << sign.ordinal())) != 0;
     }
 
     boolean hasAny(Sign... some) {
         for (Sign sign : some) {
-            if (signs.contains(sign)) {
+            if (has(sign)) {
                 return true;
             }
         }
@@ -58,18 +61,18 @@ final class Line {
     }
 
     void set(Sign sign, boolean holds) {
-        if (holds) {
-            signs.add(sign);
-        } else {
-            signs.remove(sign);
-        }
+        long changed = has(sign) == holds ? 0 : 1L << sign.ordinal();
+        firstSigns ^= sign.ordinal() < Long.SIZE ? changed : 0;
+        lastSigns ^= sign.ordinal() < Long.SIZE ? 0 : changed;
     }
 
     /** The odds of a role against that of a row, by this line alone. */
     double odds(Role other) {
         double odds = other == Role.SUM ? evidence : 0;
-        for (Sign sign : signs) {
-            odds += sign.weight(other);
+        for (int offset = 0; offset <= Long.SIZE; offset += Long.SIZE) {
+            for (long rest = offset == 0 ? firstSigns : lastSigns; rest != 0; rest &= rest - 1) {
+                odds += SIGNS[offset + Long.numberOfTrailingZeros(rest)].weight(other);
+            }
         }
         return odds;
     }

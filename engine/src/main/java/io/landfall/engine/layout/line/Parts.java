@@ -32,7 +32,7 @@ record Parts(List<Line> lines, boolean areRates) {
         while (at < lines.size() - 1) {
             Line item = lines.get(at++);
             List<Line> below = item.isRow() && !item.isFixed && body.hasAmount(item) ? below(lines, item) : List.of();
-            List<Line> parts = topmost(body, below);
+            List<Line> parts = below.isEmpty() ? below : topmost(body, below);
             if (parts.isEmpty() || below.stream().anyMatch(line -> line.isFixed)) {
                 continue;
             }

@@ -7,7 +7,6 @@ import io.landfall.engine.value.RowLabels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Gives each line the signs of its place among the others. They do not depend on any reading, and are given once. */
@@ -45,11 +44,9 @@ final class Places {
         boolean areMost = !areContinued && 5L * lacking.size() > 3 * body.count(Sign.VALUES);
         for (Line line : lacking) {
             line.set(Sign.CONTINUES, line.has(Sign.CONTINUES) && areContinued);
-            line.set(Sign.LACKS_NAMES, !line.has(Sign.CONTINUES));
-            if (areMost) {
-                line.signs.removeAll(Set.of(Sign.LACKS_NAMES, Sign.NO_NAME));
-                line.set(Sign.NAMED, true);
-            }
+            line.set(Sign.LACKS_NAMES, !line.has(Sign.CONTINUES) && !areMost);
+            line.set(Sign.NO_NAME, line.has(Sign.NO_NAME) && !areMost);
+            line.set(Sign.NAMED, line.has(Sign.NAMED) || areMost);
         }
     }
 
