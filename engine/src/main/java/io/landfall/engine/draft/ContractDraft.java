@@ -21,6 +21,7 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.title.TitleColumns;
 import io.landfall.engine.manifest.Inspection;
+import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.validation.RejectedRow;
@@ -46,6 +47,7 @@ import java.util.stream.Collectors;
  * @param trials what it makes of each file's rows, with the likeliest answer to each question; none in a {@link FolderDraft}
  * @param waiting what these files would wait for
  * @param headers those of its files, if they differ; none once it is tried
+ * @param inspections of the files that this very contract was tried on
  * @param findRules see {@link #rules}
  */
 public record ContractDraft(
@@ -54,7 +56,8 @@ public record ContractDraft(
         List<ContractTrial> trials,
         List<Message> waiting,
         List<HeaderHistory.File> headers,
-        Function<DatasetContract, List<String>> findRules) {
+        Map<SourceFile, Inspection> inspections,
+        Function<ContractDraft, List<String>> findRules) {
     private static final int MOST_REJECTS = 20;
 
     /**
@@ -79,12 +82,12 @@ public record ContractDraft(
     /** This draft with trials. */
     public ContractDraft triedOn(List<SourceFile> files) throws IOException {
         ContractDraft tried = tried(yaml, files);
-        return new ContractDraft(yaml, contract, tried.trials, tried.waiting, List.of(), findRules);
+        return new ContractDraft(yaml, contract, tried.trials, tried.waiting, List.of(), tried.inspections, findRules);
     }
 
     /** The formulas that hold in all rows of a table. The document does not declare them. */
     List<String> rules() {
-        return Recording.of(contract).isPresent() ? List.of() : findRules.apply(contract);
+        return Recording.of(contract).isPresent() ? List.of() : findRules.apply(this);
     }
 
     /** This draft with its {@link #rules} as warnings. */
@@ -146,7 +149,7 @@ public record ContractDraft(
         ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
         change.accept(editor);
         String changed = new String(editor.document(), StandardCharsets.UTF_8);
-        return new ContractDraft(changed, read(changed), trials, waiting, headers, findRules);
+        return new ContractDraft(changed, read(changed), trials, waiting, headers, Map.of(), findRules);
     }
 
     static DatasetContract read(String yaml) {
@@ -162,15 +165,23 @@ public record ContractDraft(
             waiting.putIfAbsent(question.id(), question.text());
             return Decisions.Asker.ASSUME.ask(question);
         };
+        Map<SourceFile, Inspection> inspections = new HashMap<>();
         for (SourceFile file : files) {
-            trials.add(trial(contract, file, assume));
+            trials.add(assuming(contract, file, Map.of(), assume, found -> {
+                inspections.put(file, found);
+                return ContractTrial.of(contract, file, found, 0);
+            }));
         }
-        return new ContractDraft(yaml, contract, trials, List.copyOf(waiting.values()), List.of(), any -> List.of());
+        return new ContractDraft(
+                yaml, contract, trials, List.copyOf(waiting.values()), List.of(), inspections, any -> List.of());
     }
 
-    private static ContractTrial trial(DatasetContract contract, SourceFile file, Decisions.Asker assume)
-            throws IOException {
-        return assuming(contract, file, Map.of(), assume, found -> ContractTrial.of(contract, file, found, 0));
+    /** A file as it would land, with the likeliest answer to each question. Its layout is not searched again after a trial. */
+    LandedFile landed(SourceFile file) throws IOException {
+        Inspection tried = inspections.get(file);
+        return tried != null
+                ? file.landed(contract, tried)
+                : assuming(contract, file, Map.of(), Decisions.Asker.ASSUME, found -> file.landed(contract, found));
     }
 
     /** What is done with an inspected file. It may raise further questions. */

@@ -31,7 +31,8 @@ final class DraftRules {
 
     private DraftRules() {}
 
-    static List<String> of(DatasetContract contract, List<SeenFile> files, DraftColumns columns) {
+    static List<String> of(ContractDraft draft, List<SeenFile> files, DraftColumns columns) {
+        DatasetContract contract = draft.contract();
         List<Numbers> numbers = OverviewColumns.numbers(contract.columns()).stream()
                 .filter(column -> !SummedHeaders.isCode(column.source())
                         && !column.source().contains("%")
@@ -69,7 +70,7 @@ final class DraftRules {
                 .flatMap(result -> equation(result, numbers).stream())
                 .limit(MAX_EQUATIONS)
                 .forEach(rules::add);
-        return ProveRules.holding(rules, contract, files);
+        return ProveRules.holding(rules, draft, files);
     }
 
     private static Optional<Candidate> equation(Numbers result, List<Numbers> all) {

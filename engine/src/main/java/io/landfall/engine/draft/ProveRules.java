@@ -2,8 +2,6 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.engine.layout.decision.Decisions;
-import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.validation.ColumnVector;
@@ -11,7 +9,6 @@ import io.landfall.engine.validation.TypedBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -31,7 +28,8 @@ final class ProveRules {
     private ProveRules() {}
 
     /** The formulas that no valid row breaks; none if not all rows can be read. */
-    static List<String> holding(List<Candidate> rules, DatasetContract contract, List<SeenFile> files) {
+    static List<String> holding(List<Candidate> rules, ContractDraft draft, List<SeenFile> files) {
+        DatasetContract contract = draft.contract();
         List<Candidate> left = new ArrayList<>(rules);
         List<SourceFile> rest = files.stream()
                 .filter(file -> !file.isWhole())
@@ -46,9 +44,8 @@ final class ProveRules {
                 if (left.isEmpty() || bytes > MAX_BYTES) {
                     return List.of();
                 }
-                LandedFile landed = ContractDraft.assuming(
-                        contract, file, Map.of(), Decisions.Asker.ASSUME, found -> file.landed(contract, found));
-                ContractTrial.validate(contract, file, landed, batch -> left.removeIf(rule -> breaks(batch, rule)));
+                ContractTrial.validate(
+                        contract, file, draft.landed(file), batch -> left.removeIf(rule -> breaks(batch, rule)));
             }
         } catch (IOException e) {
             LOG.info("the draft of {} gets no rules, since a file can't be read: {}", contract.dataset(), e.toString());

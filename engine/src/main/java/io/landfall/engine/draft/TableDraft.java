@@ -90,6 +90,7 @@ final class TableDraft {
                 List.of(),
                 List.of(),
                 columns.heads(seen),
+                Map.of(),
                 edited -> special.isPresent() ? List.of() : DraftRules.of(edited, seen, columns));
     }
 

@@ -63,6 +63,16 @@ class DraftRulesTest {
     }
 
     @Test
+    void rulesAreProvenUnderTheLayoutOfTheTrial() throws IOException {
+        ContractDraft draft = draft(SALES);
+        var tried = draft.inspections().entrySet().iterator().next();
+
+        assertThat(draft.landed(tried.getKey()).layout())
+                .containsSame(tried.getValue().layout().orElseThrow());
+        assertThat(draft.withRules().inspections()).isEmpty();
+    }
+
+    @Test
     void findsSumsButNoneOfZeros() throws IOException {
         assertThat(draft(DraftRecordingTest.table(
                                 "Class,Boys,Girls,Pupils,Absent,Seats [a]",
