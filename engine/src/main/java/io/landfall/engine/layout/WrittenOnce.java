@@ -192,7 +192,7 @@ public final class WrittenOnce {
                     .count();
             // The days may begin again with each group.
             long against = Math.min(later, days.size() - 1 - later);
-            return days.size() == written.cardinality() && days.size() > 2 && 5 * against < days.size();
+            return days.size() == written.cardinality() && days.size() > 2 && 4 * against < days.size();
         });
     }
 

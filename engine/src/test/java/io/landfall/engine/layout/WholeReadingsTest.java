@@ -297,6 +297,14 @@ class WholeReadingsTest {
     }
 
     @Test
+    void notesBelowATableDoNotMakeItsHeadingsUsual() throws IOException {
+        String body = "Fruit,,~  plum,7,88.41~  pear,19,203.77~Other,,~  fig,5,61.06~  lime,11,140.12~  rye,2,7.35~  oat,3,9.90~"
+                + "Six items were counted in the store,,~Source: the store,,~Figures may be revised later,,~";
+
+        assertThat(Reading.recommended(SERIES, HEADER + body.replace('~', '\n')).rows()).hasSize(6);
+    }
+
+    @Test
     void asksAboutANamedTotalWhoseRowsLieApart() throws IOException {
         String body =
                 "Staff total,1471,9817.35\nday full,702,5210.10\nday part,311,1407.27\nnight full,263,2345.67\nnight part,195,854.31\nPart-time total,506,2261.58\n";

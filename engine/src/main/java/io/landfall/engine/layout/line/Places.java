@@ -55,7 +55,6 @@ final class Places {
         int all = lines.size();
         boolean areBold = 10 * body.count(Sign.BOLD) > 7L * all;
         boolean areSpaced = 2 * body.count(Sign.AFTER_GAP) > all && all > 4;
-        boolean areLone = 20 * body.count(Sign.LONE) > 9L * all && all > 2 * body.count(Sign.NOTE_MARK) + 4;
         boolean areCapitals = body.frame.below().stream()
                 .limit(EXAMPLES_OF_CASE)
                 .flatMap(row -> row.texts().stream())
@@ -64,6 +63,8 @@ final class Places {
         while (lastUsual >= 0 && !lines.get(lastUsual).isUsual()) {
             lastUsual--;
         }
+        long lone = lines.subList(0, lastUsual + 1).stream().filter(line -> line.has(Sign.LONE)).count();
+        boolean areLone = 20 * lone > 9L * (lastUsual + 1) && all > 2 * body.count(Sign.NOTE_MARK) + 4;
         for (Line line : lines) {
             line.set(Sign.BOLD, line.has(Sign.BOLD) && !areBold);
             line.set(Sign.AFTER_GAP, line.has(Sign.AFTER_GAP) && !(areSpaced && line.index <= lastUsual));
