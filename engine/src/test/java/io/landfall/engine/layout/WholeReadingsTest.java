@@ -298,10 +298,12 @@ class WholeReadingsTest {
 
     @Test
     void notesBelowATableDoNotMakeItsHeadingsUsual() throws IOException {
-        String body = "Fruit,,~  plum,7,88.41~  pear,19,203.77~Other,,~  fig,5,61.06~  lime,11,140.12~  rye,2,7.35~  oat,3,9.90~"
-                + "Six items were counted in the store,,~Source: the store,,~Figures may be revised later,,~";
+        String body =
+                "Fruit,,~  plum,7,88.41~  pear,19,203.77~Other,,~  fig,5,61.06~  lime,11,140.12~  rye,2,7.35~  oat,3,9.90~"
+                        + "Six items were counted in the store,,~Source: the store,,~Figures may be revised later,,~";
 
-        assertThat(Reading.recommended(SERIES, HEADER + body.replace('~', '\n')).rows()).hasSize(6);
+        assertThat(Reading.recommended(SERIES, HEADER + body.replace('~', '\n')).rows())
+                .hasSize(6);
     }
 
     @Test

@@ -47,6 +47,21 @@ class WrittenOnceTest {
     }
 
     @Test
+    void theFirstEntryOfAJournalIsNoPartOfItsHeader() throws IOException {
+        StringBuilder text = new StringBuilder(",,account,name,debit,credit\n");
+        for (int entry = 1; entry <= 6; entry++) {
+            text.append("2025-03-0N,JN,,,,\n,,510N,rent,3N.5,\n,,1080,bank,,3N\n,,2200,fees,,0.5\n"
+                    .replace("N", String.valueOf(entry)));
+        }
+        byte[] file = Reading.utf8(text.toString());
+
+        assertThat(Reading.recommended(draft(file), file).rows())
+                .filteredOn(row -> row.contains("bank"))
+                .hasSize(6)
+                .allMatch(row -> row.startsWith("2025-03-0"));
+    }
+
+    @Test
     void aGroupReachesAcrossSeveralRangesAndBatches() throws IOException {
         StringBuilder text = new StringBuilder(
                 HEADER + "2025-03-30,Ash,tea,dry,1.5\n,,fig,dry,7\n2025-03-31,\"Elm \"\"2\"\"\",tea,dry,4\n");

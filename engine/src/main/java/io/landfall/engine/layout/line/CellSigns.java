@@ -260,7 +260,8 @@ final class CellSigns {
         }
         boolean isShort = !row.isOfSheet() && row.size() < kinds.length;
         // "Travel: taxi" and "#4" are also names of rows.
-        boolean mayBeRemark = !hasValues || values == 0 || hasNoNumber() || text.endsWith(":") || (isShort && filled <= 2);
+        boolean mayBeRemark =
+                !hasValues || values == 0 || hasNoNumber() || text.endsWith(":") || (isShort && filled <= 2);
         boolean isMarked =
                 mayBeRemark && !line.isLabelled() && Remarks.isMarked(row) && !Remarks.isNumberedItem(row, frame);
         line.set(Sign.NOTE_MARK, isMarked || (!hasValues && line.has(Sign.TOTAL_WORD)));

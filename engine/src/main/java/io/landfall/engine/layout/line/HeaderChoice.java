@@ -235,6 +235,7 @@ public final class HeaderChoice {
         return shape.identifying().stream().allMatch(row::isBlank)
                 && !shape.identifying().isEmpty()
                 && !row.hasSum()
+                && CellKind.of(row, 0) != CellKind.TIME
                 && IntStream.range(1, shape.width())
                         .anyMatch(field -> !row.isBlank(field)
                                 && (names.isBlank(field) || names.text(field).equals(names.text(field - 1))))

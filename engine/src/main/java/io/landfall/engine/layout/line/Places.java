@@ -63,7 +63,9 @@ final class Places {
         while (lastUsual >= 0 && !lines.get(lastUsual).isUsual()) {
             lastUsual--;
         }
-        long lone = lines.subList(0, lastUsual + 1).stream().filter(line -> line.has(Sign.LONE)).count();
+        long lone = lines.subList(0, lastUsual + 1).stream()
+                .filter(line -> line.has(Sign.LONE))
+                .count();
         boolean areLone = 20 * lone > 9L * (lastUsual + 1) && all > 2 * body.count(Sign.NOTE_MARK) + 4;
         for (Line line : lines) {
             line.set(Sign.BOLD, line.has(Sign.BOLD) && !areBold);
@@ -152,13 +154,17 @@ final class Places {
         });
     }
 
-    /** Below the last number of a table, a gap begins the notes if one of the lines is marked as such. A date there is no figure. */
+    /** Below the last number of a table, a gap or a total begins the notes if one of the lines is marked as such. A date there is no figure. */
     private void signLastNotes() {
         int from = lines.size();
         boolean isMarked = false;
         for (int at = lines.size() - 1; at > 0 && !lines.get(at).isUsual() && !hasNumber(at); at--) {
             isMarked |= lines.get(at).has(Sign.NOTE_MARK);
-            from = isMarked && lines.get(at).has(Sign.AFTER_GAP) ? at : from;
+            from = isMarked
+                            && (lines.get(at).has(Sign.AFTER_GAP)
+                                    || lines.get(at - 1).has(Sign.TOTAL_WORD))
+                    ? at
+                    : from;
         }
         for (Line line : lines.subList(figures.columns() == 0 ? lines.size() : from, lines.size())) {
             line.set(Sign.BELOW_TABLE, true);
