@@ -9,10 +9,13 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Question;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.Font;
 import org.apache.poi.ss.util.CellUtil;
 import org.junit.jupiter.api.Tag;
@@ -304,6 +307,60 @@ class WholeReadingsTest {
 
         assertThat(Reading.recommended(SERIES, HEADER + body.replace('~', '\n')).rows())
                 .hasSize(6);
+    }
+
+    @Test
+    void keepsARowThatHasTheSumOfTheNextTwoInOneColumnOfFour() throws IOException {
+        Random random = new Random(3);
+        StringBuilder text = new StringBuilder("name,a,b,c,d\n");
+        for (int group = 0; group < 4; group++) {
+            long[][] rows = new long[31][4];
+            for (long[] row : rows) {
+                Arrays.setAll(row, column -> 1_000 + random.nextInt(900_000));
+            }
+            rows[9][3] = group == 1 ? rows[10][3] + rows[11][3] + 22 : rows[9][3];
+            Arrays.setAll(
+                    rows[0],
+                    column -> Stream.of(rows)
+                            .skip(1)
+                            .mapToLong(row -> row[column])
+                            .sum());
+            for (long[] row : rows) {
+                text.append(LongStream.of(row)
+                        .mapToObj(cents -> BigDecimal.valueOf(cents, 2).toString())
+                        .collect(Collectors.joining(",", "item,", "\n")));
+            }
+        }
+
+        assertThat(drafted(text.toString()).rows()).hasSize(4 * 30);
+    }
+
+    @Test
+    void takesALastSentenceForANote() throws IOException {
+        assertThat(Reading.of(SERIES, HEADER + ITEMS + "Questions go to the office,,\n")
+                        .rows())
+                .hasSize(4);
+    }
+
+    @Test
+    void keepsALargeFirstRowThatLacksItsCode() throws IOException {
+        assertThat(drafted("code,item,amount~,tape,9120.55~K41,hook,310.20~K44,brush,87.15~K47,bolt,1402.90~")
+                        .rows())
+                .hasSize(4);
+    }
+
+    @Test
+    void leavesOutTheTaxBelowATotalWhoseLabelsStandInTheLastText() throws IOException {
+        assertThat(drafted("""
+            shop,day,party,amount
+            West,2025-01-10,Ash,166.34
+            West,2025-01-12,Bay,91.07
+            East,2025-01-19,Elm,17.88
+            East,2025-01-21,Fen,402.71
+            ,,Total,678.00
+            ,,VAT,135.60
+            ,,Amount due,813.60
+            """).rows()).hasSize(4);
     }
 
     @Test

@@ -1,12 +1,14 @@
 package io.landfall.engine.layout.line;
 
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.sum.Clues;
 import io.landfall.engine.layout.sum.Figures;
 import io.landfall.engine.value.RowLabels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Gives each line the signs of its place among the others. They do not depend on any reading, and are given once. */
@@ -39,6 +41,12 @@ final class Places {
 
     /** What most lines lack sets none of them apart. */
     private void dropUsualGapsInNames() {
+        boolean isBelowTotal = false;
+        for (Line line : lines.subList(lastIndexOf(line -> line.isUsual() && line.has(Sign.NAMED)) + 1, lines.size())) {
+            // The tax below the last total continues no row.
+            line.set(Sign.CONTINUES, line.has(Sign.CONTINUES) && !isBelowTotal);
+            isBelowTotal |= line.has(Sign.TOTAL_WORD) && line.has(Sign.VALUES);
+        }
         boolean areContinued = body.count(Sign.CONTINUES) >= Math.max(2, lines.size() / 8);
         List<Line> lacking = body.where(line -> line.has(Sign.LACKS_NAMES) && !line.isLabelled());
         boolean areMost = !areContinued && 5L * lacking.size() > 3 * body.count(Sign.VALUES);
@@ -59,10 +67,7 @@ final class Places {
                 .limit(EXAMPLES_OF_CASE)
                 .flatMap(row -> row.texts().stream())
                 .allMatch(text -> text.chars().noneMatch(Character::isLowerCase));
-        int lastUsual = all - 1;
-        while (lastUsual >= 0 && !lines.get(lastUsual).isUsual()) {
-            lastUsual--;
-        }
+        int lastUsual = lastIndexOf(Line::isUsual);
         long lone = lines.subList(0, lastUsual + 1).stream()
                 .filter(line -> line.has(Sign.LONE))
                 .count();
@@ -73,6 +78,14 @@ final class Places {
             line.set(Sign.CAPITALS, line.has(Sign.CAPITALS) && !areCapitals);
             line.set(Sign.COMMON, areLone && line.has(Sign.LONE) && line.index < lastUsual);
         }
+    }
+
+    private int lastIndexOf(Predicate<Line> test) {
+        int at = lines.size() - 1;
+        while (at >= 0 && !test.test(lines.get(at))) {
+            at--;
+        }
+        return at;
     }
 
     private void compareWithNeighbours(Line line) {
@@ -133,7 +146,11 @@ final class Places {
                 .toList();
         amounts.get(0).set(Sign.ABOVE_ORDER, isAboveOrder(first) && !isLow(first));
         for (Line end : List.of(amounts.get(0), amounts.get(amounts.size() - 1))) {
-            end.set(Sign.AT_END, end.odds(Role.SUM) - Clues.PRIOR >= Clues.HINTED);
+            // A first row that only lacks one of its texts is too common.
+            boolean isPlain = end == amounts.get(0)
+                    && !end.isLabelled()
+                    && !end.hasAny(Sign.NO_NAME, Sign.BOLD, Sign.PARENT, Sign.ABOVE_ORDER);
+            end.set(Sign.AT_END, !isPlain && end.odds(Role.SUM) - Clues.PRIOR >= Clues.HINTED);
         }
     }
 
@@ -166,10 +183,23 @@ final class Places {
                     ? at
                     : from;
         }
+        from -= from == lines.size() && endsWithASentence() ? 1 : 0;
         for (Line line : lines.subList(figures.columns() == 0 ? lines.size() : from, lines.size())) {
             line.set(Sign.BELOW_TABLE, true);
             line.set(Sign.NO_NUMBERS, line.has(Sign.VALUES) && !line.isLabelled());
         }
+    }
+
+    /** Where every row has values, a last sentence is none. */
+    private boolean endsWithASentence() {
+        if (lines.size() < 2 || body.count(Sign.NO_VALUES) != 1) {
+            return false;
+        }
+        Line last = lines.get(lines.size() - 1);
+        return last.has(Sign.LONE)
+                && last.has(Sign.PROSE)
+                && body.holds(last)
+                && !Remarks.isNumberedItem(body.row(last), body.frame);
     }
 
     private boolean hasNumber(int line) {

@@ -17,6 +17,9 @@ final class Matches {
 
     private static final double COST_ELSEWHERE = 2;
 
+    /** Among all the runs of a table, some agree in one of several columns. */
+    private static final double COST_OF_MISS_ADRIFT = 0.8;
+
     /** Longer groups must begin at an edge. */
     private static final int WINDOW = 60;
 
@@ -199,6 +202,7 @@ final class Matches {
                 : sums.getOrDefault(level.line(from), 0.0);
         double evidence =
                 Math.min(agreement.evidence(), Math.max(0, most)) - cost + (isHinted(place) ? COST_AT_EDGE : 0);
+        evidence -= cost > COST_AT_EDGE && !isHinted(place) ? COST_OF_MISS_ADRIFT * agreement.missed() : 0;
         // An exact sum of small numbers proves nothing either, and the other sums decide.
         boolean fitsIn = cost == COST_AT_EDGE && agreement.exact() >= Math.max(1, agreement.missed());
         if (evidence > (cost == COST_AT_EDGE || isHinted(place) ? 0 : leastAdrift)
