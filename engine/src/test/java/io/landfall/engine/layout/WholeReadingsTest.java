@@ -404,6 +404,7 @@ class WholeReadingsTest {
         Item,Gross,,Net~1,2,,3~a,100.5,,90.5~b,70.5,,60.5                   | Item,Gross,Net
         Item,Farms,Sheep~Unit,"(1,000)","(1,000)"~a,4.5,90.5~b,7.5,60.5     | Item,Farms,Sheep
         ,Client no:,4711,~,,,~,Item,2025,2026~,a,4,90~,b,7,60               | Item,2025,2026
+        ,Client no:,4711,~,,,~,Item,Gross,Net~,a,4,90~,b,7,60               | Item,Gross,Net
         """)
     void choosesTheHeaderThatLeavesOnlyRows(String lines, String headers) throws IOException {
         byte[] file = Reading.utf8(lines.replace('~', '\n'));

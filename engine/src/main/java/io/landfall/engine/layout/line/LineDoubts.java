@@ -258,7 +258,8 @@ final class LineDoubts {
         if (line.isLabelled()) {
             return line.has(Sign.OWN_NAMES) && decisions.policy().neverWaits() ? Lines.SUMS : null;
         }
-        if (line.has(Sign.LACKS_NAMES) && ((line.isProven && line.margin > 1) || line.has(Sign.DERIVED))) {
+        boolean isSure = line.isProven && line.margin > (line.hasAny(Sign.NO_NAME, Sign.SPARSE) ? 1 : CLEAR);
+        if (line.has(Sign.LACKS_NAMES) && (isSure || line.has(Sign.DERIVED))) {
             return null;
         }
         if (line.has(Sign.STATISTIC_WORD) || line.hasAny(Sign.BESIDE_STATISTIC, Sign.BELOW_STATISTIC)) {

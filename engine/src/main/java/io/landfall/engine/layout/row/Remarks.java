@@ -48,9 +48,9 @@ public final class Remarks {
                 && !(row.isBanner() || (isLabelled(row) && row.filled() < shape.used()));
     }
 
-    /** Whether a line begins with a name and a colon, as a setting does. */
+    /** Whether a line begins with a name and a colon, as a setting does. The first column may be a margin. */
     public static boolean isLabelled(Row row) {
-        return row.text(0).endsWith(":");
+        return row.text(row.isBlank(0) ? 1 : 0).endsWith(":");
     }
 
     /** The field with the label of a total, or -1. */
