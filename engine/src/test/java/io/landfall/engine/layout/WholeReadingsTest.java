@@ -336,6 +336,14 @@ class WholeReadingsTest {
     }
 
     @Test
+    void leavesOutNumberedStagesOfATextWhoseSumsHaveTheirOwnColumn() throws IOException {
+        assertThat(drafted(
+                                "task,cost,stage~1. Roof,,871.35~1.1 Tiles,640.20,~1.2 Battens,231.15,~2. Yard,,508.72~2.1 Gravel,97.61,~2.2 Fence,411.11,~")
+                        .rows())
+                .hasSize(4);
+    }
+
+    @Test
     void takesALastSentenceForANote() throws IOException {
         assertThat(Reading.of(SERIES, HEADER + ITEMS + "Questions go to the office,,\n")
                         .rows())

@@ -75,7 +75,7 @@ final class Evidence implements Clues {
 
     @Override
     public boolean mayMove(int index) {
-        return lines.get(index).isLabelled() || lines.get(index).hasAny(Sign.LACKS_NAMES, Sign.BOLD);
+        return lines.get(index).isLabelled() || lines.get(index).hasAny(Sign.LACKS_NAMES, Sign.BOLD, Sign.OWN_COLUMNS);
     }
 
     @Override

@@ -91,8 +91,14 @@ final class Places {
     private void compareWithNeighbours(Line line) {
         Line below = lines.get(Math.min(lines.size() - 1, line.index + 1));
         line.set(Sign.PARENT, below.depth > line.depth);
-        if (line.has(Sign.PARENT) && line.has(Sign.BOLD)) {
-            line.set(Sign.OWN_COLUMNS, body.hasAmount(line) && body.hasAmount(below) && !shareAColumn(line, below));
+        boolean isBoldParent = line.has(Sign.PARENT) && line.has(Sign.BOLD);
+        line.set(
+                Sign.OWN_COLUMNS,
+                !shareAColumn(line, below)
+                        && body.hasAmount(line)
+                        && body.hasAmount(below)
+                        && (isBoldParent || numbers(line, below)));
+        if (isBoldParent) {
             // Such heads are alike whatever cells they fill.
             line.look = List.of(line.depth, line.has(Sign.VALUES)).hashCode();
         }
@@ -105,9 +111,20 @@ final class Places {
     }
 
     private boolean shareAColumn(Line one, Line other) {
-        return IntStream.range(0, figures.columns())
-                .anyMatch(
-                        column -> Math.abs(figures.value(one.index, column) * figures.value(other.index, column)) > 0);
+        for (int column = 0; column < figures.columns(); column++) {
+            if (Math.abs(figures.value(one.index, column) * figures.value(other.index, column)) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether the number of a line begins that of another, as "2. Roof" and "2.1 Tiles" do. */
+    private boolean numbers(Line line, Line below) {
+        String number = body.holds(line) ? body.label(line).split("\\.?(\\h|$)", 2)[0] : "";
+        return number.matches("[\\d.]+")
+                && body.holds(below)
+                && body.label(below).startsWith(number + ".1");
     }
 
     private void compareWords(Line line, Line above, Line below) {
