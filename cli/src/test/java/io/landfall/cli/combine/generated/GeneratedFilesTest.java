@@ -27,7 +27,7 @@ class GeneratedFilesTest {
     @Test
     @Tag("long")
     void readsManyFilesRight() throws IOException {
-        Rates rates = measure(Long.getLong("generated.seed", 100_001), Integer.getInteger("generated.count", 2000));
+        Rates rates = measure(Long.getLong("generated.seed", 400_001), Integer.getInteger("generated.count", 2000));
         System.out.println(rates.byHabit() + "\n" + rates.summary());
         assertGoals(rates);
     }
