@@ -53,7 +53,8 @@ class CombineZonesTest {
             assertThat(Files.readString(workbook.getPath("xl/worksheets/sheet1.xml")))
                     .as("ten minutes after the start of 1 April")
                     .contains("<v>46113.00694");
-            assertThat(Files.readString(workbook.getPath("xl/styles.xml")).contains("UTC"))
+            assertThat(Files.readString(workbook.getPath("xl/styles.xml")).contains("\\U\\T\\C"))
+                    .as("the format of the cells, whose letters are escaped")
                     .isEqualTo(zone.equals("UTC"));
         }
     }
