@@ -25,4 +25,8 @@ public interface Questions {
     default Map<String, String> matches() {
         return Map.of();
     }
+
+    default Stated stated() {
+        return Stated.NOTHING;
+    }
 }
