@@ -8,13 +8,11 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.preset.SeriesDefaults;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
-import io.landfall.engine.date.FileDates;
 import io.landfall.engine.draft.SeenFile.Span;
 import io.landfall.engine.question.DraftQuestions;
 import io.landfall.engine.value.Vocabulary;
 import java.io.IOException;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,9 +34,6 @@ final class DraftSeries {
 
     /** So many rows that repeat exactly are no coincidence. */
     private static final int MIN_REPEATED_ROWS = 20;
-
-    /** Two numbers may look like years by chance. */
-    private static final int MIN_YEARS = 3;
 
     /** The rows of so many pairs are compared; fewer if their files must be read again. */
     private static final int MAX_COMPARED = 30;
@@ -103,7 +98,7 @@ final class DraftSeries {
     static DraftSeries of(DatasetContract contract, List<SeenFile> files, DraftSenders senders) throws IOException {
         DraftSeries series = new DraftSeries(contract, files, senders.series());
         if (contract.overview().time().isEmpty()) {
-            series.date = series.placeOfDate();
+            series.date = DraftDates.place(files);
             series.kind =
                     series.date.isPresent() && series.areSnapshots(series.date.get()) ? Kind.SNAPSHOTS : Kind.ADDITIONS;
         } else {
@@ -138,7 +133,7 @@ final class DraftSeries {
             kind = Kind.SNAPSHOTS;
         } else if (mostly(pairs, Pair::sharesDays)) {
             // A register has dates of its own, such as those of its entries.
-            date = placeOfDate()
+            date = DraftDates.place(files)
                     .filter(place -> mostly(spread(pairs(place), MAX_COMPARED), DraftSeries::repeatExactly));
             kind = date.isPresent() ? Kind.SNAPSHOTS : Kind.ADDITIONS;
             return;
@@ -147,7 +142,7 @@ final class DraftSeries {
     }
 
     private List<Pair> pairs(DateSource place) {
-        return pairs(file -> day(file, place));
+        return pairs(file -> DraftDates.day(file, place));
     }
 
     /** Files without a date have no neighbours. */
@@ -198,33 +193,6 @@ final class DraftSeries {
         return true;
     }
 
-    private Optional<DateSource> placeOfDate() {
-        boolean hasSheets =
-                files.stream().allMatch(file -> file.sample().tables().size() > 1);
-        return Stream.concat(
-                        Stream.of(DateSource.SHEET).filter(any -> hasSheets),
-                        Stream.of(DateSource.FILE, DateSource.FOLDER, DateSource.TITLE, DateSource.SHEET))
-                .filter(this::datesAll)
-                .findFirst();
-    }
-
-    /** A file without a date would be refused. One whose date is ambiguous asks. */
-    private boolean datesAll(DateSource place) {
-        List<FileDates.Offered> dates = files.stream()
-                .map(file -> file.sample().date(place))
-                .takeWhile(Optional::isPresent)
-                .map(Optional::orElseThrow)
-                .toList();
-        long days =
-                dates.stream().flatMap(each -> each.value().stream()).distinct().count();
-        return dates.size() == files.size()
-                && days >= (dates.stream().anyMatch(FileDates.Offered::isBareYear) ? MIN_YEARS : 2);
-    }
-
-    private static Optional<LocalDate> day(SeenFile file, DateSource place) {
-        return file.sample().date(place).flatMap(FileDates.Offered::value).map(LocalDateTime::toLocalDate);
-    }
-
     private boolean areSnapshots(DateSource place) {
         List<Pair> pairs = pairs(place);
         boolean addsNothing = contract.overview().sums().isEmpty();
@@ -232,7 +200,9 @@ final class DraftSeries {
         return (place != DateSource.SHEET
                         || files.stream()
                                 .allMatch(file -> file.sample().tables().size() == 1))
-                && mostly(pairs, pair -> !day(pair.earlier(), place).equals(day(pair.later(), place)))
+                && mostly(
+                        pairs,
+                        pair -> !DraftDates.day(pair.earlier(), place).equals(DraftDates.day(pair.later(), place)))
                 && (mostly(
                                 some,
                                 pair -> listLevels(pair)

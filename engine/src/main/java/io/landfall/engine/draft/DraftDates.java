@@ -1,0 +1,54 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.engine.date.FileDates;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds where the files of a folder have their dates, outside of their rows. */
+final class DraftDates {
+    /** Two numbers may look like years by chance. */
+    private static final int MIN_YEARS = 3;
+
+    private DraftDates() {}
+
+    /**
+     * The place that dates most files, with at least two different days. A quarter of the files may have no date there: each of
+     * them takes it from another place, or asks.
+     */
+    static Optional<DateSource> place(List<SeenFile> files) {
+        boolean hasSheets =
+                files.stream().allMatch(file -> file.sample().tables().size() > 1);
+        Optional<DateSource> best = Optional.empty();
+        int most = files.size() - files.size() / 4 - 1;
+        for (DateSource place : Stream.concat(
+                        Stream.of(DateSource.SHEET).filter(any -> hasSheets),
+                        Stream.of(DateSource.FILE, DateSource.FOLDER, DateSource.TITLE, DateSource.SHEET))
+                .toList()) {
+            int dated = most == files.size() ? 0 : dated(files, place);
+            if (dated > Math.max(0, most)) {
+                best = Optional.of(place);
+                most = dated;
+            }
+        }
+        return best;
+    }
+
+    /** The day of a file in a place; empty if it has none there, or an ambiguous one. */
+    static Optional<LocalDate> day(SeenFile file, DateSource place) {
+        return file.sample().date(place).flatMap(FileDates.Offered::value).map(LocalDateTime::toLocalDate);
+    }
+
+    /** The number of files with a date in a place, ambiguous ones included; 0 if these dates do not keep files apart. */
+    private static int dated(List<SeenFile> files, DateSource place) {
+        List<FileDates.Offered> dates = files.stream()
+                .flatMap(file -> file.sample().date(place).stream())
+                .toList();
+        long days =
+                dates.stream().flatMap(each -> each.value().stream()).distinct().count();
+        return days >= (dates.stream().anyMatch(FileDates.Offered::isBareYear) ? MIN_YEARS : 2) ? dates.size() : 0;
+    }
+}
