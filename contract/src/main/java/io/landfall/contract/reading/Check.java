@@ -27,7 +27,15 @@ public record Check(
         /** No stored row is the sum of others, beyond chance. */
         NO_SUMS_AMONG_ROWS,
         /** The figures of the file are in rows, in proven sums, or in what a person left out. */
-        NOTHING_LEFT_BEHIND
+        NOTHING_LEFT_BEHIND,
+        /** The file's name, folder, title and rows do not contradict each other. */
+        DATE_AND_SENDER,
+        /** Each column's values are like those of neighbouring files, and none ends where another with its values begins. */
+        COLUMNS_CONTINUE,
+        /** The file shares no more rows with others that count than their series explains. Derived from the dataset, never stored. */
+        NOTHING_TWICE,
+        /** The file counts as it is in the folder, or a decision says why not. Derived from the dataset, never stored. */
+        FOLDER_AGREES
     }
 
     /** How a check ended. Of two results of one kind, the one that is declared later wins. */

@@ -11,17 +11,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The checks of one file, one of each kind. A kind that was not reported is not checked. */
+/**
+ * The checks of one file, at most one of each kind. A check of its own rows that was not reported is not checked. The other kinds
+ * need senders, dates or other files, and are listed only if they were reported.
+ */
 public record CheckList(List<Check> checks) {
+    private static final List<Kind> OF_EVERY_FILE =
+            List.of(Kind.OWN_TOTAL, Kind.NO_SUMS_AMONG_ROWS, Kind.NOTHING_LEFT_BEHIND);
+
     /** Adds the missing kinds. */
     public CheckList {
         List<Check> reported = checks;
-        checks = Stream.of(Kind.values())
-                .map(kind -> reported.stream()
-                        .filter(check -> check.kind() == kind)
-                        .findFirst()
-                        .orElse(new Check(kind, State.NOT_CHECKED)))
-                .toList();
+        Stream<Check> missing = OF_EVERY_FILE.stream()
+                .filter(kind -> reported.stream().noneMatch(check -> check.kind() == kind))
+                .map(kind -> new Check(kind, State.NOT_CHECKED));
+        checks = Check.combined(Stream.concat(reported.stream(), missing).toList());
     }
 
     /** The worst state. */
@@ -68,6 +72,10 @@ public record CheckList(List<Check> checks) {
             case OWN_TOTAL -> Message.of("check.own-total.fails").with("detail", check.detail());
             case NO_SUMS_AMONG_ROWS -> Message.of("check.no-sums.fails").with("detail", check.detail());
             case NOTHING_LEFT_BEHIND -> Message.of("check.nothing-left.fails").with("detail", check.detail());
+            case DATE_AND_SENDER -> Message.of("check.date-sender.fails").with("detail", check.detail());
+            case COLUMNS_CONTINUE -> Message.of("check.columns.fails").with("detail", check.detail());
+            case NOTHING_TWICE -> Message.of("check.nothing-twice.fails").with("detail", check.detail());
+            case FOLDER_AGREES -> Message.of("check.folder.fails").with("detail", check.detail());
         };
     }
 
@@ -93,6 +101,10 @@ public record CheckList(List<Check> checks) {
             case OWN_TOTAL -> Message.of("check.own-total");
             case NO_SUMS_AMONG_ROWS -> Message.of("check.no-sums");
             case NOTHING_LEFT_BEHIND -> Message.of("check.nothing-left");
+            case DATE_AND_SENDER -> Message.of("check.date-sender");
+            case COLUMNS_CONTINUE -> Message.of("check.columns");
+            case NOTHING_TWICE -> Message.of("check.nothing-twice");
+            case FOLDER_AGREES -> Message.of("check.folder");
         };
     }
 
