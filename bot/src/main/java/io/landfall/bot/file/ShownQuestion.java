@@ -71,9 +71,8 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
     }
 
     public boolean isRecommended(int place) {
-        return first.doubt()
-                .map(doubt -> doubt.options().get(place).answer() == doubt.recommended())
-                .orElseGet(() -> place == question().recommendation());
+        return place
+                == first.doubt().map(Doubt::question).orElseGet(this::question).recommendation();
     }
 
     /** What an answer does. */

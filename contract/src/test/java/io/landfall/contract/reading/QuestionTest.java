@@ -26,11 +26,25 @@ class QuestionTest {
         List<Doubt.Option> options = List.of(
                 new Doubt.Option(Doubt.Answer.REPLACE, Effect.NONE), new Doubt.Option(Doubt.Answer.ADD, Effect.NONE));
         Question question = new Doubt(
-                        Doubt.Topic.REPEATS, "", Message.NONE, List.of(), false, options, Doubt.Answer.ADD)
+                        Doubt.Topic.REPEATS, "", Message.NONE, List.of(), false, options, Doubt.Answer.ADD, false)
                 .question();
 
         assertThat(question.choices().get(0).value()).isEqualTo("replace");
         assertThat(question.likeliest().value()).isEqualTo("add");
+    }
+
+    @Test
+    void aDoubtStoresAMemberOnlyIfItRecommendsNone() {
+        List<Doubt.Option> options = List.of(new Doubt.Option(Doubt.Answer.ADD, Effect.NONE));
+        String released = Json.text(new Doubt(Doubt.Topic.REPEATS, "", Message.NONE, List.of(), false, options));
+        String open = Json.text(
+                new Doubt(Doubt.Topic.REPEATS, "", Message.NONE, List.of(), false, options, Doubt.Answer.ADD, true));
+
+        assertThat(Json.read(released, JsonNode.class).fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("topic", "scope", "text", "others", "foreign", "options", "recommended");
+        assertThat(Json.read(released, Doubt.class).recommendation()).contains(Doubt.Answer.ADD);
+        assertThat(Json.read(open, Doubt.class).question().recommended()).isEmpty();
     }
 
     @Test

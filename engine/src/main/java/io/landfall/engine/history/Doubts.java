@@ -7,6 +7,7 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.json.Json;
@@ -144,7 +145,8 @@ final class Doubts {
             tried.put(fork.getKey(), effects.of(pending, fork.getValue()));
         }
         String scope = scope(open, tried.values(), moves);
-        Answer advice = advice(open);
+        Optional<Answer> agreed = advice(open);
+        Answer advice = agreed.orElse(Answer.REFUSE);
         Effect update = tried.get(Answer.UPDATE);
         if (Objects.equals(update, tried.get(Answer.ADD))
                 || (advice != Answer.UPDATE && Objects.equals(update, tried.get(Answer.REPLACE)))) {
@@ -161,6 +163,9 @@ final class Doubts {
                 .map(each -> new Doubt.Option(each.getKey(), each.getValue()))
                 .sorted(Comparator.comparing(option -> option.answer() != recommended))
                 .toList();
+        boolean isSafe = agreed.isPresent()
+                && open.findings().stream().noneMatch(finding -> finding.recommendsNone() || finding.losesMost())
+                && (recommended != Answer.REFUSE || (advice == Answer.REFUSE && countsElsewhere(pending, open)));
         Pending stored = forks.get(Answer.STORE);
         boolean asksMore = stored != null && stored.get(open.id()).status() == Status.WAITING;
         Case withLosses = open.losing(corrections.in(pending, forks.values(), open.id()));
@@ -171,7 +176,9 @@ final class Doubts {
                 text,
                 withLosses.others(),
                 (recommended == Answer.ADD ? open : withLosses).isForeign() || !moves.isEmpty(),
-                options);
+                options,
+                recommended,
+                !isSafe);
         Version version = pending.get(open.id());
         Doubt offered = rules.hasSeries() || version.status() != Status.WAITING
                 ? doubt
@@ -224,7 +231,24 @@ final class Doubts {
                 + (moves.isEmpty() ? "" : Doubt.ACCEPTANCE);
     }
 
-    private Answer advice(Case open) {
+    /** Whether at least half of a version's rows, equal or changed, are in the accepted versions that it is about or rereads. */
+    private boolean countsElsewhere(Pending pending, Case open) throws IOException {
+        Version version = pending.get(open.id());
+        if (WaitingCorrections.base(pending, version).isPresent()) {
+            return true;
+        }
+        RowSet paired = RowSet.NONE;
+        for (String id : open.others()) {
+            if (!id.equals(open.id()) && pending.accepted(id).isPresent()) {
+                paired = paired.plus(
+                        rows.compare(version, pending.get(id), rules.updates()).mine());
+            }
+        }
+        return 2 * paired.sizeAmong(version.stored().rows()) >= version.stored().rows();
+    }
+
+    /** Empty if the findings contradict each other. */
+    private Optional<Answer> advice(Case open) {
         List<Finding> deferred = open.deferred();
         List<Answer> advised = open.findings().stream()
                 .filter(finding -> !deferred.contains(finding))
@@ -233,15 +257,16 @@ final class Doubts {
                 .distinct()
                 .toList();
         if (advised.size() > 1 && open.repeatsOtherDate(rules)) {
-            return Answer.REFUSE;
+            return Optional.empty();
         }
-        return advised.size() == 1
-                ? advised.get(0)
-                : open.findings().stream()
-                        .filter(Finding::excludesUpdate)
-                        .map(Finding::recommended)
-                        .findFirst()
-                        .orElse(Answer.UPDATE);
+        return Optional.of(
+                advised.size() == 1
+                        ? advised.get(0)
+                        : open.findings().stream()
+                                .filter(Finding::excludesUpdate)
+                                .map(Finding::recommended)
+                                .findFirst()
+                                .orElse(Answer.UPDATE));
     }
 
     /** How many corrected rows an update may have missed, in a fork that has it. */

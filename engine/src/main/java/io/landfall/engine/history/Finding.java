@@ -12,6 +12,7 @@ import io.landfall.contract.message.Message;
  * @param rows how many rows it concerns
  * @param weight what follows for a version that arrives; one that counts already is amber at most
  * @param recommended {@code KEEP} stands for {@code STORE}, with the offer to keep corrections
+ * @param recommendsNone whether that answer is only the likeliest, and not safe to take without a person
  */
 record Finding(
         Doubt.Topic topic,
@@ -19,7 +20,18 @@ record Finding(
         long rows,
         DoubtPolicy.Effect weight,
         Doubt.Answer recommended,
-        Message text) {
+        Message text,
+        boolean recommendsNone) {
+
+    Finding(
+            Doubt.Topic topic,
+            Version other,
+            long rows,
+            DoubtPolicy.Effect weight,
+            Doubt.Answer recommended,
+            Message text) {
+        this(topic, other, rows, weight, recommended, text, false);
+    }
 
     static Finding of(
             Doubt.Topic topic, Version other, long rows, DoubtPolicy.Effect weight, Doubt.Answer recommended) {
@@ -55,7 +67,17 @@ record Finding(
         Message both = isCopy
                 ? Message.of("doubt.corrects").with("reason", text)
                 : Message.of("doubt.corrected").with("reason", text);
-        return new Finding(topic, other, rows, weight, recommended, both);
+        return new Finding(topic, other, rows, weight, recommended, both, recommendsNone);
+    }
+
+    /** With it, the whole question has no recommendation. */
+    Finding withoutRecommendation() {
+        return new Finding(topic, other, rows, weight, recommended, text, true);
+    }
+
+    /** Whether its answer drops most rows of the other version. */
+    boolean losesMost() {
+        return topic == Doubt.Topic.FEWER_ROWS && 2 * rows > other.stored().rows();
     }
 
     private static Message named(Version version) {

@@ -39,7 +39,8 @@ final class ReleasedChoices {
                 doubt.others(),
                 doubt.foreign(),
                 options,
-                named(doubt.recommended(), isSecondFormat));
+                named(doubt.recommended(), isSecondFormat),
+                doubt.recommendsNone());
     }
 
     private static Answer named(Answer answer, boolean isSecondFormat) {

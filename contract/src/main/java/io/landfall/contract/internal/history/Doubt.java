@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.history;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
  * @param others the ids of the versions that it is about
  * @param foreign whether it concerns rows that are not its sender's, or a closed period. Then only the owner may see or answer it.
  * @param options in the order in which they are offered
+ * @param recommended the likeliest answer; people see {@link #recommendation}
+ * @param recommendsNone whether no answer is safe to take without a person
  */
 public record Doubt(
         Topic topic,
@@ -22,7 +25,8 @@ public record Doubt(
         List<String> others,
         boolean foreign,
         List<Option> options,
-        Answer recommended) {
+        Answer recommended,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean recommendsNone) {
     /** Begins what stands for the question in an answer that holds from now on. */
     public static final String LASTING = "doubt:";
 
@@ -47,7 +51,8 @@ public record Doubt(
                 others,
                 foreign,
                 options,
-                options.isEmpty() ? Answer.REFUSE : options.get(0).answer());
+                options.isEmpty() ? Answer.REFUSE : options.get(0).answer(),
+                false);
     }
 
     /** What is in doubt. An answer that holds from now on holds for one topic. */
@@ -119,7 +124,12 @@ public record Doubt(
     }
 
     public Doubt with(Topic other, List<Option> offered) {
-        return new Doubt(other, scope, text, others, foreign, offered, recommended);
+        return new Doubt(other, scope, text, others, foreign, offered, recommended, recommendsNone);
+    }
+
+    /** The answer that may be taken without a person. */
+    public Optional<Answer> recommendation() {
+        return recommendsNone ? Optional.empty() : Optional.of(recommended);
     }
 
     /** No longer about one version. Its text and answers need a review then. */
@@ -131,7 +141,8 @@ public record Doubt(
                 others.stream().filter(id -> !id.equals(other)).toList(),
                 foreign,
                 options,
-                recommended);
+                recommended,
+                recommendsNone);
     }
 
     /** Whether an answer can hold from now on. */
@@ -163,7 +174,7 @@ public record Doubt(
                                         .with("answer", option.answer().label())
                                         .with("effect", option.inWords())))
                         .toList(),
-                Math.max(0, place));
+                recommendsNone ? -1 : Math.max(0, place));
     }
 
     /** The id of the version that a question is about; empty if the question is no doubt. */
