@@ -1,5 +1,6 @@
 package io.landfall.cli.combine;
 
+import io.landfall.cli.context.StatedOptions;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.dataset.ContractReader;
@@ -7,6 +8,7 @@ import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.engine.draft.Stated;
 import io.landfall.publish.table.AnswerFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -67,6 +70,9 @@ public final class CombineCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
+
+    @Mixin
+    private StatedOptions options = new StatedOptions();
 
     public CombineCommand(ToolContext context, Terminal terminal, InputStream keyboard) {
         this.context = context;
@@ -120,12 +126,17 @@ public final class CombineCommand implements Callable<Integer> {
             throw new WrongInputException(
                     contractFile.get() + " exists already; choose another name, or remove it first");
         }
+        Stated stated = options.stated();
+        if (contract.isPresent() && !stated.equals(Stated.NOTHING)) {
+            throw new WrongInputException(
+                    "--series, --key and --sum can't be used with --contract, which says all three; leave it out, or edit it");
+        }
         Interview.Mode mode = yes
                 ? Interview.Mode.RECOMMENDED
                 : context.interactive() ? Interview.Mode.ASK : Interview.Mode.LEAVE_OPEN;
         BufferedReader lines = new BufferedReader(new InputStreamReader(keyboard, StandardCharsets.UTF_8));
         CombineFolder run = new CombineFolder(
-                files.toRealPath(), context.hdfs(), new Interview(mode, terminal, lines, progress), progress);
+                files.toRealPath(), context.hdfs(), new Interview(mode, stated, terminal, lines, progress), progress);
 
         return run.run(document(), table, contractFile);
     }

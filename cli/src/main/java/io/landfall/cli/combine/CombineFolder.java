@@ -1,5 +1,7 @@
 package io.landfall.cli.combine;
 
+import io.landfall.cli.context.StatedOptions;
+import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.ContractSql;
@@ -72,7 +74,7 @@ final class CombineFolder {
      * @param contractFile where the contract of the largest table is saved
      */
     Result run(Optional<Document> given, Path out, Optional<Path> contractFile)
-            throws IOException, SQLException, InterruptedException {
+            throws IOException, SQLException, InterruptedException, WrongInputException {
         FolderAtRest files = new FolderAtRest(folder);
         UnpackZips zips =
                 new UnpackZips(files, given.map(document -> ContractReader.read(document.name(), document.content())));
@@ -90,7 +92,7 @@ final class CombineFolder {
 
     private Result combine(
             Path root, FolderAtRest files, Optional<Document> given, Path out, Optional<Path> contractFile)
-            throws IOException, SQLException, InterruptedException {
+            throws IOException, SQLException, InterruptedException, WrongInputException {
         List<String> names = inputs(files);
         checkReplaceable(out);
         if (!AnswerFile.kind(out).equals("parquet")) {
@@ -215,13 +217,20 @@ final class CombineFolder {
         return names;
     }
 
-    private List<Plan> draft(FolderAtRest files, List<String> names) throws IOException {
+    private List<Plan> draft(FolderAtRest files, List<String> names) throws IOException, WrongInputException {
         progress.show("Looking at " + Summary.count(names.size(), "file"));
         Instant now = Instant.now();
         List<SourceFile> sources = names.stream()
                 .map(name -> new SourceFile(name, new LocalFile(files.path(name)), now, Map.of(), ""))
                 .toList();
         FolderDraft draft = FolderDraft.of(String.valueOf(folder.getFileName()), sources, interview);
+        if (!draft.proposals().isEmpty()) {
+            StatedOptions.check(
+                    interview.stated(),
+                    draft.proposals().stream()
+                            .map(each -> each.draft().contract())
+                            .toList());
+        }
         draft.unfit()
                 .forEach(file -> remarks.refused.put(file.name(), file.reason().english()));
         sideFiles.addAll(names);

@@ -9,6 +9,7 @@ import io.landfall.deployer.status.DatasetFiles;
 import io.landfall.deployer.status.OpenQuestion;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.engine.draft.Questions;
+import io.landfall.engine.draft.Stated;
 import io.landfall.engine.question.DraftQuestions;
 import io.landfall.job.control.DirectAnswers;
 import io.landfall.job.direct.DirectJob;
@@ -39,6 +40,7 @@ final class Interview implements Questions {
     /** The answers to the questions of the draft, by their texts. A file may ask the same again. */
     private final Map<String, String> ofDraft = new HashMap<>();
 
+    private final Stated stated;
     private Mode mode;
 
     enum Mode {
@@ -50,11 +52,17 @@ final class Interview implements Questions {
     /** A question, with its answer unless it is open. */
     record Decision(String question, Optional<String> answer) {}
 
-    Interview(Mode mode, Terminal terminal, BufferedReader keyboard, ProgressLine progress) {
+    Interview(Mode mode, Stated stated, Terminal terminal, BufferedReader keyboard, ProgressLine progress) {
         this.mode = mode;
+        this.stated = stated;
         this.terminal = terminal;
         this.keyboard = keyboard;
         this.progress = progress;
+    }
+
+    @Override
+    public Stated stated() {
+        return stated;
     }
 
     List<Decision> decisions() {

@@ -1,5 +1,6 @@
 package io.landfall.cli.contracts;
 
+import io.landfall.cli.context.StatedOptions;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.context.WrongInputException;
@@ -8,6 +9,8 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.draft.Questions;
+import io.landfall.engine.draft.Stated;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -69,6 +73,9 @@ public final class DraftCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "Exit with 2 unless every file would be stored whole.")
     private boolean strict;
 
+    @Mixin
+    private StatedOptions options = new StatedOptions();
+
     public DraftCommand(ToolContext context) {
         this.context = context;
     }
@@ -94,8 +101,19 @@ public final class DraftCommand implements Callable<Integer> {
         for (String file : names) {
             files.add(context.file(file));
         }
-        ContractDraft draft = ContractDraft.of(
-                files, dataset, charset, asks ? this::ask : yes ? this::assume : question -> Optional.empty());
+        Stated stated = options.stated();
+        ContractDraft draft = ContractDraft.of(files, dataset, charset, new Questions() {
+            @Override
+            public Optional<Choice> choose(Question question) {
+                return asks ? ask(question) : yes ? assume(question) : Optional.empty();
+            }
+
+            @Override
+            public Stated stated() {
+                return stated;
+            }
+        });
+        StatedOptions.check(stated, List.of(draft.contract()));
         if (out.isPresent()) {
             Path target = context.folder().resolve(out.get());
             Files.writeString(target, draft.yamlWithRemarks(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);

@@ -1,7 +1,9 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.dataset.Column;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a person knows about a folder. A draft takes it as it is, and guesses only the rest. A column is given by its header or its
@@ -22,5 +24,15 @@ public record Stated(Optional<Relation> series, Optional<List<String>> key, Opti
     public Stated {
         key = key.map(List::copyOf);
         sums = sums.map(List::copyOf);
+    }
+
+    /** The column that a person means: by its exact title, or else by its title, header or name in any case. */
+    public static Optional<Column> column(String given, List<Column> columns) {
+        return Stream.concat(
+                        columns.stream().filter(column -> column.title().equals(given)),
+                        columns.stream()
+                                .filter(column -> Stream.of(column.title(), column.source(), column.name())
+                                        .anyMatch(given.strip()::equalsIgnoreCase)))
+                .findFirst();
     }
 }

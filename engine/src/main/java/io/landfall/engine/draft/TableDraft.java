@@ -67,13 +67,15 @@ final class TableDraft {
                         .findFirst()
                         .orElse(List.of()),
                 recording);
-        DatasetContract plain =
-                ContractDraft.read(writer.write(dataset, title, drafts, columns.leftOut(), Optional.empty()));
+        SummedColumns sums = new SummedColumns(questions.stated());
+        DatasetContract plain = ContractDraft.read(
+                sums.corrected(writer.write(dataset, title, drafts, columns.leftOut(), Optional.empty())));
         List<SeenFile> seen =
                 files.stream().map(file -> new SeenFile(file, columns, plain)).toList();
         String yaml = PastYears.declared(
                 edited(
-                        writer.write(dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0))),
+                        sums.corrected(writer.write(
+                                dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0)))),
                         WrittenOffsets.edits(files, drafts, columns)),
                 drafts,
                 columns,
@@ -84,6 +86,7 @@ final class TableDraft {
         String whole = special.isPresent()
                 ? special.get()
                 : files.size() == 1 ? yaml : withRelations(yaml, plain, seen, questions);
+        whole = sums.corrected(whole);
         return new ContractDraft(
                 whole,
                 ContractDraft.read(whole),
@@ -147,7 +150,7 @@ final class TableDraft {
         return edited(yaml, edits);
     }
 
-    private static String edited(String yaml, List<Edit> edits) {
+    static String edited(String yaml, List<Edit> edits) {
         if (edits.isEmpty()) {
             return yaml;
         }
