@@ -106,6 +106,7 @@ final class Evidence implements Clues {
             OF_READING.forEach(sign -> line.set(sign, false));
             line.evidence = 0;
             line.isProven = false;
+            line.isExact = false;
             boolean isRow = line.isFixed
                     || line.hasAny(Sign.ABOVE_ITS_PART, Sign.STATISTIC_WORD)
                     || (hasOnlyRows && line.isUsual());
@@ -141,6 +142,7 @@ final class Evidence implements Clues {
         Line line = lines.get(sum.line());
         line.evidence = Math.max(line.evidence, sum.evidence());
         line.isProven = true;
+        line.isExact |= sum.isExact();
         line.set(Sign.BELOW_TABLE, line.has(Sign.BELOW_TABLE) && sum.evidence() < FIRM);
         line.set(Sign.DIFFERENCE, sum.isDifference());
         line.set(

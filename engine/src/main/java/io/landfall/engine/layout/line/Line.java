@@ -34,6 +34,10 @@ final class Line {
     double evidence;
 
     boolean isProven;
+
+    /** Whether it is proven, and none of its figures contradicts that. */
+    boolean isExact;
+
     Role role = Role.ROW;
 
     /** The odds that it is no row, in the best reading against the best with the opposite, as a power of ten. */

@@ -29,6 +29,9 @@ final class LineDoubts {
 
     private static final double CLEAR_WITHOUT_FIGURES = 0.6;
 
+    /** The evidence of a sum that agrees by chance less than once in a thousand tables. */
+    private static final double BEYOND_CHANCE = 3;
+
     /** The margin of a row up to which its signs raise a doubt. */
     private static final double CLEAR_ROW = -0.7;
 
@@ -258,7 +261,8 @@ final class LineDoubts {
         if (line.isLabelled()) {
             return line.has(Sign.OWN_NAMES) && decisions.policy().neverWaits() ? Lines.SUMS : null;
         }
-        boolean isSure = line.isProven && line.margin > (line.hasAny(Sign.NO_NAME, Sign.SPARSE) ? 1 : CLEAR);
+        boolean isPlain = line.hasAny(Sign.NO_NAME, Sign.SPARSE) || (line.isExact && line.evidence > BEYOND_CHANCE);
+        boolean isSure = line.isProven && line.margin > (isPlain ? 1 : CLEAR);
         if (line.has(Sign.LACKS_NAMES) && (isSure || line.has(Sign.DERIVED))) {
             return null;
         }
