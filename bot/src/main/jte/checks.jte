@@ -1,11 +1,9 @@
-@import io.landfall.bot.file.FileView
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.check.CheckList
 @import io.landfall.contract.reading.Check
 @param Texts texts
-@param FileView file
+@param CheckList checks
 @param boolean hasReasonsAbove
-!{CheckList checks = new CheckList(file.reading().checks());}
 <details id="checks">
   <summary class="${CheckList.word(checks.state())}"><span class="state">${texts.said(checks.title())}</span></summary>
   <table>
@@ -13,7 +11,7 @@
       <tr class="${CheckList.word(check.state())}">
         <td><span class="state">${texts.said(CheckList.called(check.state()))}</span></td>
         <td class="text">${texts.said(CheckList.claim(check.kind()))}
-          @if(!check.detail().isEmpty() && !(hasReasonsAbove && check.state() == Check.State.FAILS))
+          @if(!check.detail().isEmpty() && !((hasReasonsAbove || check.kind() == Check.Kind.NOTHING_TWICE) && check.state() == Check.State.FAILS))
             <br><small><bdi>${texts.said(check.detail())}</bdi></small>
           @endif
         </td>

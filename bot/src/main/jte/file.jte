@@ -89,7 +89,7 @@
     </dl>
   @endif
   @if(file.counts())
-    @template.checks(texts = texts, file = file, hasReasonsAbove = asked.isEmpty() && file.known().needsConfirmation())
+    @template.checks(texts = texts, checks = options.checks(), hasReasonsAbove = asked.isEmpty() && file.known().needsConfirmation())
   @endif
   @if(!file.rejects().isEmpty())
     <h2>${texts.get("why-rejected")}</h2>

@@ -149,6 +149,7 @@ final class WebFeatures {
                 parts.files,
                 parts.questions,
                 parts.datasets,
+                parts.histories,
                 parts.reports,
                 parts.webCommands,
                 parts.settings.eraseAfter());

@@ -108,7 +108,7 @@ final class CombineFolder {
                 DatasetContract contract = process(job, files, plan);
                 String dataset = contract.dataset();
                 History history = History.read(job.store(), dataset);
-                remarks.add(history.state(), new Ledger(job.store()).newest(dataset));
+                remarks.add(contract, history.state(), new Ledger(job.store()).newest(dataset));
                 remarks.addZone(contract, job.store());
                 Path file = tables.isEmpty() ? out : WriteTable.beside(out, dataset);
                 checkReplaceable(file);

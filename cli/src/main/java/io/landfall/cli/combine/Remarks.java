@@ -13,6 +13,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.draft.FileKind;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.DatasetChecks;
 import io.landfall.engine.preview.ZoneRequest;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -91,11 +92,13 @@ final class Remarks {
     }
 
     /** Adds the files of a dataset. */
-    void add(DatasetState state, List<LedgerEntry> newest) {
+    void add(DatasetContract contract, DatasetState state, List<LedgerEntry> newest) {
+        DatasetChecks all = new DatasetChecks(state, contract);
         for (LedgerEntry entry : newest) {
             Place place = state.place(entry.file().fileId()).orElseThrow();
             if (place.outcome() == Place.Outcome.READ) {
-                add(state, place, state.version(place.version()).orElseThrow(), entry);
+                Version version = state.version(place.version()).orElseThrow();
+                add(state, place, version, entry, all.of(version, entry.checks(), entry.codedNotes()));
             } else {
                 (entry.question().isPresent() ? waiting : refused)
                         .put(
@@ -108,10 +111,9 @@ final class Remarks {
         }
     }
 
-    private void add(DatasetState state, Place place, Version version, LedgerEntry entry) {
+    private void add(DatasetState state, Place place, Version version, LedgerEntry entry, CheckList checked) {
         String name = entry.file().name();
         // An answer may have ended the amber of a failed check, but --yes answers without looking.
-        CheckList checked = new CheckList(entry.checks());
         List<Message> doubts = new ArrayList<>(checked.reasons());
         Unusual.of(entry).stream().filter(note -> !CheckList.isReason(note)).forEach(doubts::add);
         version.decision().doubt().ifPresent(doubt -> doubts.add(doubt.text()));

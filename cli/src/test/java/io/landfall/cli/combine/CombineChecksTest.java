@@ -81,6 +81,20 @@ class CombineChecksTest {
         assertThat(result.get("warnings")).singleElement().asString().contains("do not add up");
     }
 
+    @Test
+    void listsTheChecksOfTheDatasetWithThoseOfEachFile() throws IOException {
+        Path in = Files.createDirectory(root.resolve("in"));
+        Files.writeString(in.resolve("2026-03.csv"), HEADER + "2026-03-01,11.50\n2026-03-02,20.25\n");
+        Files.writeString(in.resolve("2026-04.csv"), HEADER + "2026-04-01,14.00\n2026-04-02,19.75\n");
+
+        JsonNode result = new ObjectMapper().readTree(combine("in", "--out", "all.csv", "--yes", "--json"));
+
+        assertThat(result.at("/checks/1/checks"))
+                .extracting(check ->
+                        check.get("kind").asText() + " " + check.get("state").asText())
+                .contains("nothing-twice holds", "folder-agrees holds");
+    }
+
     private String combine(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(

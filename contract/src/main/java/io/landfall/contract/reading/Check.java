@@ -32,6 +32,8 @@ public record Check(
         DATE_AND_SENDER,
         /** Each column's values are like those of neighbouring files, and none ends where another with its values begins. */
         COLUMNS_CONTINUE,
+        /** The file's number of rows, dates and sizes of numbers are like those of its neighbours. Its notes have the reasons. */
+        USUAL,
         /** The file shares no more rows with others that count than their series explains. Derived from the dataset, never stored. */
         NOTHING_TWICE,
         /** The file counts as it is in the folder, or a decision says why not. Derived from the dataset, never stored. */

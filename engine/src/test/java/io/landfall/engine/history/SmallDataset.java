@@ -89,6 +89,10 @@ final class SmallDataset {
         return ContractReader.read("sales.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8));
     }
 
+    DatasetContract contract() {
+        return rules.contract();
+    }
+
     private static String type(String column) {
         return switch (column) {
             case "id" -> "integer, required: true, primaryKey: true";

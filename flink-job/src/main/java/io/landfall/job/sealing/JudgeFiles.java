@@ -113,7 +113,10 @@ final class JudgeFiles {
                             following.get().source().codedNotes().stream()
                                     .filter(Unusual::isReason)
                                     .toList(),
-                            Optional.empty()));
+                            Optional.empty(),
+                            following.get().source().checks().stream()
+                                    .filter(check -> check.kind() == Check.Kind.USUAL)
+                                    .findFirst()));
         }
         for (int place = 0; place < entries.size(); place++) {
             LandedFile file = manifest.files().get(place);
@@ -126,6 +129,9 @@ final class JudgeFiles {
                         .toList());
                 if (verdict.failure().isPresent()) {
                     fail(entry, verdict.failure().get(), file, judged.ranges(), footers);
+                } else if (!judged.checks().isEmpty()) {
+                    entry.checks(Stream.concat(judged.checks().stream(), verdict.check().stream())
+                            .toList());
                 }
             }
         }

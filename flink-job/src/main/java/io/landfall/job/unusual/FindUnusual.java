@@ -13,6 +13,7 @@ import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.hdfs.Hdfs;
@@ -48,6 +49,8 @@ public final class FindUnusual {
     /** These notes come from the history and the checks, which decide about them anew. */
     private static final Set<String> DOUBTS = Set.of("unusual.doubt", "unusual.repeats", "unusual.check");
 
+    private static final Set<String> EXCUSES = Set.of("comparison.confirmed", "comparison.continues");
+
     private final Commits commits;
     private final FileHistory history;
     private final ComparisonLog log;
@@ -72,10 +75,11 @@ public final class FindUnusual {
      * What the comparison means for a file.
      *
      * @param failure present if the file waits for an answer, or was refused with one
+     * @param check empty if it seems usual, but has too few neighbours for all comparisons
      */
-    public record Verdict(List<Message> notes, Optional<Failure> failure) {}
+    public record Verdict(List<Message> notes, Optional<Failure> failure, Optional<Check> check) {}
 
-    /** The verdicts by file id; files without a remark have none. The same unit always gets the same verdicts. */
+    /** The verdicts by file id; files without a remark or a check have none. The same unit always gets the same verdicts. */
     public Map<String, Verdict> judge(Manifest manifest, DatasetContract contract, List<Candidate> files)
             throws IOException {
         if (files.isEmpty()) {
@@ -88,7 +92,9 @@ public final class FindUnusual {
             return Map.of(
                     first.fileId(),
                     new Verdict(
-                            List.of(), Optional.of(new Failure(STAGE, "refused", Message.of("comparison.refused")))));
+                            List.of(),
+                            Optional.of(new Failure(STAGE, "refused", Message.of("comparison.refused"))),
+                            Optional.empty()));
         }
         Map<UnitRef, Compared> known = log.read(first.dataset());
         Compared result =
@@ -106,6 +112,14 @@ public final class FindUnusual {
                                     Map.of())
                             : compare(manifest, contract, files, known.values()));
         }
+        long usualFiles = Stream.concat(Stream.of(result), known.values().stream())
+                .flatMap(unit -> unit.usual().stream())
+                .map(profile -> profile.file().fileId())
+                .distinct()
+                .limit(Baseline.MIN_FILES + 1L)
+                .count();
+        Optional<Check> usual = Optional.of(new Check(Check.Kind.USUAL, Check.State.HOLDS))
+                .filter(any -> usualFiles > Baseline.MIN_FILES);
         Map<String, Verdict> verdicts = new HashMap<>();
         for (Candidate candidate : files) {
             FileRef file = candidate.file().file();
@@ -121,10 +135,21 @@ public final class FindUnusual {
                                 notes,
                                 waits(candidate.file(), notes, contract)
                                         ? Optional.of(new UnreadableFileException(question).failure(STAGE))
-                                        : Optional.empty()));
+                                        : Optional.empty(),
+                                check(notes, usual)));
+            } else if (usual.isPresent()) {
+                verdicts.put(file.fileId(), new Verdict(List.of(), Optional.empty(), usual));
             }
         }
         return verdicts;
+    }
+
+    /** A file that was confirmed, or that continues a known difference, neither passes nor fails. */
+    private static Optional<Check> check(List<Message> notes, Optional<Check> usual) {
+        if (notes.stream().anyMatch(Unusual::isReason)) {
+            return Optional.of(new Check(Check.Kind.USUAL, Check.State.FAILS));
+        }
+        return usual.filter(any -> notes.stream().noneMatch(note -> EXCUSES.contains(note.code())));
     }
 
     /** A correction inherits the answers of its file, but no one has confirmed the values that it brings. */

@@ -6,6 +6,7 @@ import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.dataset.Histories;
 import io.landfall.bot.file.Attention;
 import io.landfall.bot.file.DigestFiles;
 import io.landfall.bot.file.FileAddress;
@@ -27,9 +28,13 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.FileReading;
+import io.landfall.contract.reading.Check;
+import io.landfall.engine.history.DatasetChecks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -52,7 +57,7 @@ public final class FilePages implements WebFeature {
     private final FileStates files;
     private final OpenQuestions questions;
     private final Datasets datasets;
-
+    private final Histories histories;
     private final Reports reports;
     private final WebCommands commands;
     private final Duration eraseAfter;
@@ -63,6 +68,7 @@ public final class FilePages implements WebFeature {
             FileStates files,
             OpenQuestions questions,
             Datasets datasets,
+            Histories histories,
             Reports reports,
             WebCommands commands,
             Duration eraseAfter) {
@@ -70,6 +76,7 @@ public final class FilePages implements WebFeature {
         this.files = files;
         this.questions = questions;
         this.datasets = datasets;
+        this.histories = histories;
         this.reports = reports;
         this.commands = commands;
         this.eraseAfter = eraseAfter;
@@ -216,7 +223,8 @@ public final class FilePages implements WebFeature {
                                         .get(file.key())),
                                 datasets.senders(file.dataset()).names(),
                                 state.hasNoDataset() ? datasets.seenBy(Visitors.of(context)) : List.of(),
-                                datasets.named(file.dataset()).isPresent()),
+                                datasets.named(file.dataset()).isPresent(),
+                                checks(state)),
                         "unusual",
                         state.needsConfirmation()
                                 ? database.inTransaction(transaction -> Attention.unusual(transaction, file.dataset()))
@@ -238,6 +246,17 @@ public final class FilePages implements WebFeature {
                                 reports.of(
                                         transaction,
                                         FileView.of(state, datasets).stored())))));
+    }
+
+    private CheckList checks(FileState file) {
+        List<Check> stored = file.reading().map(FileReading::checks).orElse(List.of());
+        String dataset = file.file().dataset();
+        return file.kept()
+                .flatMap(kept -> datasets.contract(dataset)
+                        .flatMap(contract -> histories.read(
+                                dataset,
+                                state -> new DatasetChecks(state, contract).of(kept.version(), stored, file.notes()))))
+                .orElse(new CheckList(stored));
     }
 
     private String remark(FileState state, Texts texts) {

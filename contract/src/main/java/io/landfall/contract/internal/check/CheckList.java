@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public record CheckList(List<Check> checks) {
     private static final List<Kind> OF_EVERY_FILE =
             List.of(Kind.OWN_TOTAL, Kind.NO_SUMS_AMONG_ROWS, Kind.NOTHING_LEFT_BEHIND);
+    private static final List<Kind> STATED_ELSEWHERE = List.of(Kind.USUAL, Kind.NOTHING_TWICE, Kind.FOLDER_AGREES);
 
     /** Adds the missing kinds. */
     public CheckList {
@@ -74,15 +75,17 @@ public record CheckList(List<Check> checks) {
             case NOTHING_LEFT_BEHIND -> Message.of("check.nothing-left.fails").with("detail", check.detail());
             case DATE_AND_SENDER -> Message.of("check.date-sender.fails").with("detail", check.detail());
             case COLUMNS_CONTINUE -> Message.of("check.columns.fails").with("detail", check.detail());
+            case USUAL -> Message.of("check.usual.fails");
             case NOTHING_TWICE -> Message.of("check.nothing-twice.fails").with("detail", check.detail());
             case FOLDER_AGREES -> Message.of("check.folder.fails").with("detail", check.detail());
         };
     }
 
-    /** The failures as notes that make the file amber. */
+    /** The failures as notes that make the file amber, without those that its other notes or its question state. */
     public List<Message> reasons() {
-        return failures().stream()
-                .map(failure -> Message.of("unusual.check").with("failure", failure))
+        return in(State.FAILS).stream()
+                .filter(check -> !STATED_ELSEWHERE.contains(check.kind()))
+                .map(check -> Message.of("unusual.check").with("failure", failure(check)))
                 .toList();
     }
 
@@ -103,6 +106,7 @@ public record CheckList(List<Check> checks) {
             case NOTHING_LEFT_BEHIND -> Message.of("check.nothing-left");
             case DATE_AND_SENDER -> Message.of("check.date-sender");
             case COLUMNS_CONTINUE -> Message.of("check.columns");
+            case USUAL -> Message.of("check.usual");
             case NOTHING_TWICE -> Message.of("check.nothing-twice");
             case FOLDER_AGREES -> Message.of("check.folder");
         };
