@@ -85,6 +85,9 @@ final class ChangeLog {
         if (!hdfs.writeNew(HistoryLayout.change(dataset, change.number()), json)) {
             return false;
         }
+        if (change.number() == 1) {
+            hdfs.write(reviewed(dataset), new byte[0]);
+        }
         complete(change, hash);
         if (change.units().stream().allMatch(UnitRef::isOfMany) && hdfs.exists(Layout.ledger(dataset))) {
             hdfs.touch(Layout.ledger(dataset), Instant.now()); // an idle publisher watches this folder
@@ -104,6 +107,11 @@ final class ChangeLog {
     /** The hash of the change keeps the files of two writers apart. */
     static String staged(String dataset, long number, String hash, String unit) {
         return staged(dataset) + "/" + number + "-" + hash + "-" + unit + ".jsonl";
+    }
+
+    /** This file exists once all versions were compared as release 1.3 does, which finds more than 1.2. */
+    static String reviewed(String dataset) {
+        return HistoryLayout.FOLDER + "/" + dataset + "/reviewed-1.3";
     }
 
     static String staged(String dataset) {

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
@@ -20,7 +21,9 @@ import io.landfall.engine.history.Step;
 import io.landfall.engine.history.rows.EpochTimes;
 import io.landfall.engine.history.rows.StoredVersionRows;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +51,29 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
             throw new IllegalStateException(
                     "a step does not fit the state of " + contract().dataset(), e);
         }
+    }
+
+    /** A change that only gives doubts to accepted versions that have none. Of two that conflict, the later one gets it. */
+    Change newDoubts(DatasetState state) throws IOException {
+        Map<String, Version> calm = new LinkedHashMap<>();
+        state.counting().stream()
+                .filter(version -> version.decision().doubt().isEmpty())
+                .sorted(rules.order().reversed())
+                .forEach(version -> calm.put(version.id(), version));
+        Change.Cause cause = Committed.cause(Change.Kind.REVIEW, Instant.now());
+        Change found = change(
+                state,
+                cause,
+                calm.keySet().stream().map(id -> new Step.Review(id, Map.of())).toList());
+        List<Version> doubted = found.versions().stream()
+                .filter(version -> calm.containsKey(version.id())
+                        && version.decision().doubt().isPresent())
+                .toList();
+        List<Version> before = doubted.stream()
+                .flatMap(version -> state.version(version.id()).stream())
+                .toList();
+        return new Change(
+                found.number(), cause, found.contract(), List.of(), doubted, before, List.of(), List.of(), Effect.NONE);
     }
 
     Version.Facts facts(LedgerEntry entry) throws IOException {

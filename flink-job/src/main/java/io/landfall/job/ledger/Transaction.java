@@ -193,8 +193,23 @@ final class Transaction {
         if (unreviewed.isEmpty() && !state.doubted().isEmpty()) {
             new History(hdfs, dataset).change(state.number()).ifPresent(unreviewed::add);
         }
+        reviewAfterUpgrade();
         ledger.takeAll();
         return finish(contract);
+    }
+
+    /** Makes the stored files amber that an earlier release accepted unasked. Rows and open questions stay as they are. */
+    private void reviewAfterUpgrade() throws IOException {
+        try {
+            while (!hdfs.exists(ChangeLog.reviewed(dataset))) {
+                Change change = prepare().newDoubts(writer.log().state());
+                if (isEmpty(change) || write(change, List.of()).isPresent()) {
+                    hdfs.write(ChangeLog.reviewed(dataset), new byte[0]);
+                }
+            }
+        } catch (BlockMissingException e) {
+            LOG.warn("the stored files of {} are compared at the next start: {}", dataset, e.getMessage());
+        }
     }
 
     /** Refreshes the state, and brings it under the contract in force. */

@@ -4,6 +4,8 @@ import static io.landfall.job.ledger.StoredSales.DATASET;
 import static io.landfall.job.ledger.StoredSales.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.event.EventData.FileWithdrawn;
@@ -108,6 +110,30 @@ class CommitsTest {
         assertThat(sales.counting()).containsExactly("a", "b", "c");
         assertThat(sales.state().number()).isEqualTo(3);
         assertThat(hdfs.names(ChangeLog.staged(DATASET))).isEmpty();
+    }
+
+    @Test
+    void aConflictThatAnEarlierReleaseMissedIsListedOnceAndChangesNoRow() throws Exception {
+        sales.process().seal(sales.unit("a", 1, ROWS));
+        Change arrival =
+                sales.process().seal(sales.unit("b", 1, "3,10\n4,10\n5,10")).change();
+        assertThat(sales.state().doubted()).hasSize(1);
+        ObjectNode unnoticed = (ObjectNode) Json.read(Json.bytes(arrival), JsonNode.class);
+        ((ObjectNode) unnoticed.at("/versions/0/decision")).remove("doubt");
+        hdfs.write(HistoryLayout.change(DATASET, 2), Json.bytes(unnoticed));
+        sales.process().catchUp(DATASET);
+        assertThat(sales.state().doubted()).isEmpty();
+        hdfs.delete(ChangeLog.reviewed(DATASET));
+
+        sales.process().catchUp(DATASET);
+        sales.process().catchUp(DATASET);
+
+        assertThat(sales.state().number()).isEqualTo(3);
+        assertThat(sales.counting()).containsExactly("a", "b");
+        assertThat(sales.state().doubted())
+                .singleElement()
+                .matches(version -> version.name().startsWith("b")
+                        && version.decision().doubt().orElseThrow().options().size() > 1);
     }
 
     @Test
