@@ -1,19 +1,8 @@
 package io.landfall.cli.combine.generated;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.landfall.cli.combine.CombineCommand;
-import io.landfall.cli.context.ToolContext;
-import io.landfall.cli.context.VerbLine;
-import io.landfall.deployer.terminal.Terminal;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,27 +24,10 @@ record Reading(List<Row> rows, long furtherRows, List<String> doubts) {
 
     /** Writes the table and the JSON beside the folder. */
     static Reading of(Path folder) throws IOException {
-        Path root = folder.toAbsolutePath().getParent();
-        String name = folder.getFileName().toString();
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Terminal terminal = new Terminal(
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8),
-                false,
-                false);
-        ToolContext context =
-                new ToolContext(root, root, root, "", terminal.out(), terminal.err(), Clock.systemUTC(), false);
-        int code = VerbLine.literal(new CombineCommand(context, terminal, InputStream.nullInputStream()))
-                .setExecutionExceptionHandler((failure, command, parsed) -> terminal.report(failure))
-                .execute(name, "--yes", "--json", "--out", name + ".csv");
-        if (code != 0 && code != 3) {
-            return new Reading(
-                    List.of(), 0, List.of("exit code " + code + ": " + err.toString(StandardCharsets.UTF_8)));
-        }
-        Files.write(root.resolve(name + ".json"), out.toByteArray());
-        Path table = root.resolve(name + ".csv");
-        return of(new ObjectMapper().readTree(out.toByteArray()), Files.exists(table) ? Files.readString(table) : "");
+        Combined combined = Combined.withYes(folder, List.of());
+        return combined.hasResult()
+                ? of(combined.json(), combined.table())
+                : new Reading(List.of(), 0, List.of(combined.failure()));
     }
 
     static Reading of(JsonNode json, String table) {
@@ -90,7 +62,7 @@ record Reading(List<Row> rows, long furtherRows, List<String> doubts) {
                 .toList();
     }
 
-    private static List<List<String>> records(String csv) {
+    static List<List<String>> records(String csv) {
         List<List<String>> records = new ArrayList<>();
         List<String> cells = new ArrayList<>();
         StringBuilder cell = new StringBuilder();

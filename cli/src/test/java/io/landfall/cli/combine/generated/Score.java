@@ -87,7 +87,7 @@ record Score(List<String> faults, List<String> doubts) {
                 .allMatch(i -> equal(values.get(i), rows.get(i).cells().get(column)));
     }
 
-    private static boolean equal(Cell expected, String actual) {
+    static boolean equal(Cell expected, String actual) {
         if (expected instanceof Cell.Figure figure) {
             return NUMBER.matcher(actual).matches() && new BigDecimal(actual).compareTo(figure.value()) == 0;
         }

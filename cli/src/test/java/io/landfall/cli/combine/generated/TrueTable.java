@@ -91,7 +91,7 @@ final class TrueTable {
     }
 
     /** Returns an amount with cents, of at least 2.00, whose order of magnitude varies. */
-    private static BigDecimal money(Sheet sheet, int magnitudes) {
+    static BigDecimal money(Sheet sheet, int magnitudes) {
         int low = 200 * BigDecimal.TEN.pow(sheet.random.nextInt(magnitudes)).intValue();
         return BigDecimal.valueOf(sheet.between(low, low * 10), 2);
     }

@@ -1,0 +1,57 @@
+package io.landfall.cli.combine.generated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.cli.combine.generated.FolderScore.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Measures what {@code combine} makes of generated folders. The system properties {@code generated.seed} and
+ * {@code generated.count} choose the folders of the long test.
+ */
+class GeneratedFoldersTest {
+    @TempDir
+    private Path root;
+
+    @Test
+    @Tag("long")
+    void combinesASampleRight() throws IOException {
+        assertGoals(measure(1, 15));
+    }
+
+    @Test
+    @Tag("long")
+    void combinesManyFoldersRight() throws IOException {
+        FolderRates rates =
+                measure(Long.getLong("generated.seed", 500_001), Integer.getInteger("generated.count", 500));
+        System.out.println(rates.byHabit() + "\n" + rates.summary());
+        assertGoals(rates);
+    }
+
+    private FolderRates measure(long firstSeed, int count) throws IOException {
+        List<FolderTrial> trials = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            trials.add(FolderTrial.run(firstSeed + i, root));
+        }
+        return new FolderRates(trials);
+    }
+
+    private static void assertGoals(FolderRates rates) {
+        String report = rates.trials().stream()
+                .filter(FolderTrial::failed)
+                .map(FolderTrial::describe)
+                .collect(Collectors.joining("\n", rates.summary() + "\n", ""));
+        assertThat(rates.count(Outcome.SILENT)).as(report).isZero();
+        assertThat(rates.count(Outcome.MISADVISED)).as(report).isZero();
+        assertThat(rates.rightPercent()).as(report).isGreaterThanOrEqualTo(90);
+        assertThat(rates.unreached()).as(report).isZero();
+        assertThat(rates.cleanDoubtedPercent()).as(report).isLessThanOrEqualTo(2);
+    }
+}
