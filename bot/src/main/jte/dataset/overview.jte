@@ -35,6 +35,7 @@
     @for(var hint : table.totals().summed().hints())<p class="hint"><bdi>${texts.said(hint)}</bdi></p>@endfor
   @endif
   @if(ZoneRequest.of(contract).isPresent())<div id="zone" data-load="${home}/zone"></div>@endif
+  @if(contract.series().isPresent() && needs.files().stream().anyMatch(each -> each.file().known().doubt().isPresent()))<div id="series" data-load="${home}/series"></div>@endif
   @if(known.isPresent())@template.dataset.lag(texts, known.get())@endif
   <p class="links" id="to-senders">
     @if(!contract.senders().all().isEmpty())

@@ -25,10 +25,10 @@ import io.landfall.bot.link.LinkGate;
 import io.landfall.bot.link.LinkPage;
 import io.landfall.bot.link.LinkUploads;
 import io.landfall.bot.manual.ManualPages;
+import io.landfall.bot.overview.ContractNotices;
 import io.landfall.bot.overview.FindNeeds;
 import io.landfall.bot.overview.HomePage;
 import io.landfall.bot.overview.OverviewPages;
-import io.landfall.bot.overview.ZoneNotices;
 import io.landfall.bot.period.PeriodPages;
 import io.landfall.bot.picture.PicturePages;
 import io.landfall.bot.question.QuestionPages;
@@ -77,7 +77,7 @@ final class WebFeatures {
                 new RejectPages(parts.database, parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
                 new SheetPages(parts.database, parts.files, parts.hdfs, parts.inbox, parts.worker, parts.webCommands),
                 new CellPages(parts.datasets, parts.histories, parts.workerAnswers, parts.webCommands),
-                new ZoneNotices(parts.datasets, parts.histories, parts.workerAnswers),
+                new ContractNotices(parts.datasets, parts.histories, parts.workerAnswers),
                 this::addLinks,
                 new HistoryPages(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
                 new PeriodPages(
