@@ -120,7 +120,7 @@ public final class DatasetChecks {
         }
         Optional<Place> place = state.place(version.path()).filter(known -> !known.gone());
         if (place.isEmpty()) {
-            // The state can't tell a move from an equal list of another month.
+            // In the state, a move looks like an equal list of another month.
             List<Version> twins = state.versionsWith(version.stored().sha256()).stream()
                     .filter(other -> state.counts(other) && isInFolder(other))
                     .filter(other -> Links.between(version, other).isEmpty())
