@@ -82,6 +82,9 @@ final class ColumnProfile {
     /** The lengths of the values that are only digits. */
     final BitSet lengths = new BitSet();
 
+    /** The months of the values that are dates of eight digits, such as 201901 for 20190131. */
+    final Set<String> compactMonths = new HashSet<>();
+
     final TypedEvidence cells = new TypedEvidence();
     final PastYears years = new PastYears();
     final WrittenOffsets.Days offsets = new WrittenOffsets.Days();
@@ -267,6 +270,9 @@ final class ColumnProfile {
         times.add(time, text);
         time.date().ifPresent(years::add);
         offsets.add(time);
+        if (time.date().filter(date -> date.template().equals("012")).isPresent() && text.length() == 8) {
+            compactMonths.add(text.substring(0, 6));
+        }
         count(time.date().isEmpty() ? Sign.CLOCK : time.clockPattern().isEmpty() ? Sign.DATE : Sign.TIMESTAMP, true);
         time.date()
                 .filter(date -> time.clockPattern().isEmpty()
@@ -329,6 +335,7 @@ final class ColumnProfile {
         }
         numbers.addCurrencies(later.numbers);
         lengths.or(later.lengths);
+        compactMonths.addAll(later.compactMonths);
         unique &= later.unique;
         isHeldAsText &= later.isHeldAsText || later.count(Sign.VALUE) == 0;
         cells.add(later.cells);

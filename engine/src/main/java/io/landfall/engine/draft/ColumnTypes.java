@@ -21,6 +21,8 @@ final class ColumnTypes {
     private static final int MIN_CODE_LENGTH = 5;
     private static final int FIRST_YEAR = 1700;
     private static final int LAST_YEAR = 2100;
+    private static final int MIN_DAYS = 3;
+    private static final int MIN_DAYS_OF_MONTH = 20;
     private static final int LONGEST_SHOWN = 40;
 
     /** Milliseconds since 1970 from 2001 to 2039. */
@@ -49,6 +51,7 @@ final class ColumnTypes {
                         || Vocabulary.occursIn(Meaning.ITEM, column.header)
                         || Vocabulary.occursIn(Meaning.CODE, column.header));
         if ((dates >= enough && (isTimeHeader || (column.count(Sign.NUMBER) < enough && !isItemNumber)))
+                || areCompactDates(column, values)
                 || column.count(Sign.CLOCK) >= enough) {
             return CellKind.TIME;
         }
@@ -60,6 +63,19 @@ final class ColumnTypes {
                         && !isCode(column, values)
                 ? CellKind.NUMBER
                 : CellKind.TEXT;
+    }
+
+    /**
+     * Whether the values show that numbers such as 20190131 are dates. Few amounts or codes are valid days, so all must be. Serial
+     * numbers may stay within one month for a while, but do not repeat.
+     */
+    private static boolean areCompactDates(ColumnProfile column, long values) {
+        return !column.compactMonths.isEmpty()
+                && column.count(Sign.DATE) == values
+                && values >= (column.isUnique() && column.compactMonths.size() == 1 ? MIN_DAYS_OF_MONTH : MIN_DAYS)
+                && !isMoney(column)
+                && Stream.of(Meaning.CODE, Meaning.KEY, Meaning.ITEM)
+                        .noneMatch(meaning -> Vocabulary.occursIn(meaning, column.header));
     }
 
     /** So many of its values must have the type of a column. */
