@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The senders of a dataset ({@code landfall.senders}).
@@ -28,6 +30,9 @@ public record Senders(List<Sender> all, List<String> columns) {
 
     /** So many of a file's first valid rows decide whose it is. */
     public static final int MAX_ROWS = 1_000;
+
+    /** In 2026/03, the month is not the folder of a shop with that number. */
+    private static final Pattern PART_OF_DATE = Pattern.compile("\\d\\d?|(?:19|20)\\d\\d");
 
     /** Copies the lists. */
     public Senders {
@@ -72,9 +77,10 @@ public record Senders(List<Sender> all, List<String> columns) {
         return all.stream().anyMatch(sender -> sender.mark().isPresent());
     }
 
-    /** A path below the dataset's folder without the folder of its sender, if it is in one. */
+    /** A path below the dataset's folder without its first folder, if that is a sender's. */
     public String withinFolder(String path) {
-        return ofFolder(path).isPresent() ? path.substring(path.indexOf('/') + 1) : path;
+        int slash = path.indexOf('/');
+        return slash >= 0 && owner(path.substring(0, slash)).isPresent() ? path.substring(slash + 1) : path;
     }
 
     /** The sender by a file's folder, or else by its name; empty if the name fits none or several. */
@@ -89,12 +95,22 @@ public record Senders(List<Sender> all, List<String> columns) {
                 .map(Sender::name);
     }
 
-    /** The sender in whose folder a path below the dataset's folder is. */
+    /**
+     * The sender in whose folder a path below the dataset's folder is, at any depth. The outermost one decides, so that nothing in
+     * a sender's folder is another's.
+     */
     public Optional<Sender> ofFolder(String path) {
-        if (all.isEmpty() || path.indexOf('/') < 0) {
-            return Optional.empty();
-        }
-        String folder = Sender.comparable(path.substring(0, path.indexOf('/')));
+        String[] parts = path.split("/", -1);
+        return IntStream.range(0, all.isEmpty() ? 0 : parts.length - 1)
+                .filter(depth ->
+                        depth == 0 || !PART_OF_DATE.matcher(parts[depth]).matches())
+                .mapToObj(depth -> owner(parts[depth]))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Optional<Sender> owner(String name) {
+        String folder = Sender.comparable(name);
         return all.stream()
                 .filter(sender ->
                         sender.folders().stream().map(Sender::comparable).anyMatch(folder::equals))

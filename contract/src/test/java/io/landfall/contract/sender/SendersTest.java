@@ -60,7 +60,8 @@ class SendersTest {
         "Алтаи\u0306/a.csv,Алтай",
         "web_алтай.csv,",
         "North,",
-        "old/North/a.csv,"
+        "2026/North/a.csv,North",
+        "2026/North/shop/web_1.csv,North"
     })
     void goesByTheFolderAndThenByTheName(String path, String sender) {
         assertThat(SENDERS.ofPath(path)).isEqualTo(Optional.ofNullable(sender));

@@ -5,7 +5,10 @@ import io.landfall.engine.date.FileDates;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds where the files of a folder have their dates, outside of their rows. */
@@ -42,6 +45,19 @@ final class DraftDates {
         return file.sample().date(place).flatMap(FileDates.Offered::value).map(LocalDateTime::toLocalDate);
     }
 
+    /** Numbers such as 20190131 and 20190132 are no dates, if more than one of them is not a valid day. */
+    private static boolean areSerialNumbers(List<SeenFile> files, DateSource place) {
+        Map<Boolean, List<String>> shapes = files.stream()
+                .filter(any -> place == DateSource.FILE || place == DateSource.FOLDER)
+                .collect(Collectors.groupingBy(
+                        file -> file.sample().date(place).isPresent(),
+                        Collectors.mapping(file -> file.sample().name().replaceAll("\\d", "0"), Collectors.toList())));
+        return shapes.getOrDefault(false, List.of()).stream()
+                        .filter(Set.copyOf(shapes.getOrDefault(true, List.of()))::contains)
+                        .count()
+                > 1;
+    }
+
     /** The number of files with a date in a place, ambiguous ones included; 0 if these dates do not keep files apart. */
     private static int dated(List<SeenFile> files, DateSource place) {
         List<FileDates.Offered> dates = files.stream()
@@ -49,6 +65,7 @@ final class DraftDates {
                 .toList();
         long days =
                 dates.stream().flatMap(each -> each.value().stream()).distinct().count();
-        return days >= (dates.stream().anyMatch(FileDates.Offered::isBareYear) ? MIN_YEARS : 2) ? dates.size() : 0;
+        boolean areApart = days >= (dates.stream().anyMatch(FileDates.Offered::isBareYear) ? MIN_YEARS : 2);
+        return areApart && (dates.size() == files.size() || !areSerialNumbers(files, place)) ? dates.size() : 0;
     }
 }

@@ -11,6 +11,8 @@ import io.landfall.engine.date.FileDates;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import java.time.LocalDate;
+import java.time.Period;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -36,6 +38,10 @@ import java.util.stream.Stream;
 final class DraftSenders {
     private static final int MAX_SENDERS = 100;
     private static final double MAX_AGREEMENT = 0.3;
+
+    /** Fewer folders that each have one file with the same items may be revisions. */
+    private static final int MANY_FOLDERS = 5;
+
     private static final Pattern NAME =
             Pattern.compile("[\\p{L}\\p{N}]([\\p{L}\\p{M}\\p{N} ._&-]{0,58}[\\p{L}\\p{M}\\p{N}])?");
     private static final Pattern DOWNLOAD_NUMBER = Pattern.compile(" ?\\(\\d+\\)(?=\\.[^/]*$)");
@@ -53,13 +59,14 @@ final class DraftSenders {
     }
 
     static DraftSenders of(DatasetContract contract, List<SeenFile> files) {
+        Stream<DraftSenders> byColumns = contract.columns().stream()
+                .filter(column -> column.type() instanceof ColumnType.Text)
+                .filter(column -> !Vocabulary.occursIn(Meaning.PERIOD, column.source()))
+                .map(column -> byColumn(files, column));
         return Stream.concat(
-                        Stream.of(byFolder(files), byFileName(files), byInnerFolder(files)),
-                        contract.columns().stream()
-                                .filter(column -> column.type() instanceof ColumnType.Text)
-                                .filter(column -> !Vocabulary.occursIn(Meaning.PERIOD, column.source()))
-                                .map(column -> byColumn(files, column)))
-                .filter(DraftSenders::isEvident)
+                        byFolders(files).stream().filter(senders -> senders.isEvident(true)),
+                        Stream.concat(Stream.of(byFileName(files)), byColumns)
+                                .filter(senders -> senders.isEvident(false)))
                 .findFirst()
                 .orElseGet(() -> new DraftSenders(files, Map.of(), name -> Map.of()));
     }
@@ -68,32 +75,62 @@ final class DraftSenders {
         return files.stream().collect(Collectors.groupingBy(name, TreeMap::new, Collectors.toList()));
     }
 
-    private static DraftSenders byFolder(List<SeenFile> files) {
-        Map<String, List<SeenFile>> groups =
-                grouped(files, file -> file.sample().name().replaceFirst("(?s)/.*|^[^/]*$", ""));
-        boolean areDated = groups.keySet().stream()
-                .anyMatch(name -> !FileDates.withoutPeriods(name).equals(name));
-        return new DraftSenders(files, areDated ? Map.of() : groups, name -> Map.of());
+    /** One candidate for each depth that divides the folders above it further, the deepest first. A few files may be in none. */
+    private static List<DraftSenders> byFolders(List<SeenFile> files) {
+        Map<SeenFile, List<String>> named = namedFolders(files);
+        List<DraftSenders> candidates = new ArrayList<>();
+        int depths = named.values().stream().mapToInt(List::size).max().orElse(0);
+        int above = 0;
+        for (int depth = 1; depth <= depths; depth++) {
+            Map<String, List<SeenFile>> groups = new TreeMap<>();
+            Set<List<String>> chains = new HashSet<>();
+            for (Map.Entry<SeenFile, List<String>> file : named.entrySet()) {
+                List<String> chain = file.getValue()
+                        .subList(0, Math.min(depth, file.getValue().size()));
+                chains.add(chain);
+                groups.computeIfAbsent(chain.get(chain.size() - 1), any -> new ArrayList<>())
+                        .add(file.getKey());
+            }
+            boolean areApart = chains.size() == groups.size()
+                    && chains.stream()
+                            .allMatch(chain ->
+                                    chain.subList(0, chain.size() - 1).stream().noneMatch(groups::containsKey));
+            if (areApart && groups.size() > above && files.size() - named.size() <= Math.max(1, files.size() / 10)) {
+                candidates.add(0, new DraftSenders(files, groups, name -> Map.of()));
+            }
+            above = chains.size();
+        }
+        return candidates;
     }
 
-    /** The first folder that is no period, and that not all files are in, as in 2025/north. */
-    private static DraftSenders byInnerFolder(List<SeenFile> files) {
+    /** For each file that has any, the folders that may be senders: not periods, versions, or those that all files are in. */
+    private static Map<SeenFile, List<String>> namedFolders(List<SeenFile> files) {
         Set<String> common = new HashSet<>(folders(files.get(0)));
         files.forEach(file -> common.retainAll(folders(file)));
-        Map<String, List<SeenFile>> groups = grouped(
-                files,
-                file -> folders(file).stream()
-                        .filter(name -> !common.contains(name)
-                                && name.chars().anyMatch(Character::isLetter)
-                                && Vocabulary.month(name) <= 0
-                                && FileDates.withoutPeriods(name).equals(name))
-                        .findFirst()
-                        .orElse(""));
-        boolean areClear = files.stream()
-                .allMatch(file ->
-                        folders(file).stream().filter(groups::containsKey).count() == 1);
-        return new DraftSenders(
-                files, areClear ? groups : Map.of(), name -> Map.of("files", List.of("**/" + name + "/**")));
+        Map<String, Optional<String>> spellings = new HashMap<>();
+        Map<SeenFile, List<String>> named = new LinkedHashMap<>();
+        for (SeenFile file : files) {
+            List<String> folders = folders(file);
+            List<String> names = folders.stream()
+                    .filter(name -> !common.contains(name) && (folders.indexOf(name) == 0 || !name.matches("\\d\\d?")))
+                    .flatMap(name -> spellings
+                            .computeIfAbsent(
+                                    Sender.comparable(name),
+                                    any -> Optional.of(name).filter(DraftSenders::mayBeSender))
+                            .stream())
+                    .toList();
+            if (!names.isEmpty()) {
+                named.put(file, names);
+            }
+        }
+        return named;
+    }
+
+    private static boolean mayBeSender(String folder) {
+        boolean isVersion = Stream.of(Vocabulary.wordsOf(folder).split(" ", -1))
+                .allMatch(word -> Stream.of(Meaning.CORRECTED, Meaning.OUTDATED, Meaning.VERSION, Meaning.LATEST)
+                        .anyMatch(meaning -> Vocabulary.occursIn(meaning, word)));
+        return !isVersion && FileDates.withoutPeriods(folder).equals(folder);
     }
 
     private static List<String> folders(SeenFile file) {
@@ -177,7 +214,7 @@ final class DraftSenders {
                 .toList();
     }
 
-    private boolean isEvident() {
+    private boolean isEvident(boolean areFolders) {
         if (byName.size() < 2
                 || byName.size() > MAX_SENDERS
                 || !byName.keySet().stream().allMatch(NAME.asMatchPredicate())
@@ -190,21 +227,58 @@ final class DraftSenders {
         List<List<SeenFile>> groups = new ArrayList<>(byName.values());
         groups.sort(Comparator.comparingInt(group -> -dates(group).size()));
         List<SeenFile> longest = groups.get(0);
-        return dates(groups.get(Math.max(1, (groups.size() - 1) * 3 / 4))).size() > 1
-                && groups.stream().skip(1).allMatch(group -> standsBeside(group, longest));
+        List<List<SeenFile>> others = groups.subList(1, groups.size());
+        boolean areMany = areFolders && groups.size() >= MANY_FOLDERS;
+        boolean goOn =
+                dates(groups.get(Math.max(1, (groups.size() - 1) * 3 / 4))).size() > 1;
+        long apart = others.stream()
+                .filter(group -> !standsBeside(group, longest, areFolders))
+                .count();
+        return (goOn || areFolders)
+                && (apart <= others.size() / 4 || (areMany && dates(longest).isEmpty()))
+                && others.stream().noneMatch(group -> repeats(group, longest, goOn || areMany));
     }
 
-    private static boolean standsBeside(List<SeenFile> group, List<SeenFile> others) {
+    /** Files that are named by the periods of several years alternate, but their rows are never of the same month. */
+    private static boolean standsBeside(List<SeenFile> group, List<SeenFile> others, boolean areFolders) {
+        List<LocalDate> own = days(group, areFolders);
+        List<LocalDate> theirs = days(others, areFolders);
+        Set<YearMonth> ownMonths = months(group);
+        Set<YearMonth> theirMonths = months(others);
+        return !own.isEmpty()
+                && !Collections.min(own).isAfter(Collections.max(theirs))
+                && !Collections.max(own).isBefore(Collections.min(theirs))
+                && (ownMonths.isEmpty() || theirMonths.isEmpty() || !Collections.disjoint(ownMonths, theirMonths));
+    }
+
+    /** The only date of a folder stands for its month. */
+    private static List<LocalDate> days(List<SeenFile> group, boolean isFolder) {
+        List<LocalDate> dates = dates(group);
+        return isFolder && dates.size() == 1
+                ? List.of(
+                        dates.get(0).withDayOfMonth(1),
+                        YearMonth.from(dates.get(0)).atEndOfMonth())
+                : dates;
+    }
+
+    private static Set<YearMonth> months(List<SeenFile> group) {
+        return group.stream()
+                .flatMap(file -> file.span().stream())
+                .flatMap(span ->
+                        span.first().withDayOfMonth(1).datesUntil(span.last().plusDays(1), Period.ofMonths(1)))
+                .map(YearMonth::from)
+                .collect(Collectors.toSet());
+    }
+
+    /** Unless {@code withFigures}, a file with the same items and other figures repeats another, too. */
+    private static boolean repeats(List<SeenFile> group, List<SeenFile> others, boolean withFigures) {
         List<LocalDate> own = dates(group);
-        List<LocalDate> theirs = dates(others);
-        if (own.isEmpty()
-                || own.get(0).isAfter(theirs.get(theirs.size() - 1))
-                || own.get(own.size() - 1).isBefore(theirs.get(0))) {
-            return false;
-        }
-        SeenFile one = nearest(group, own.get(own.size() / 2));
-        SeenFile other = nearest(others, one.date().orElseThrow());
-        return one.rowsLike(other).equality(other.rowsLike(one)) <= MAX_AGREEMENT;
+        SeenFile one = own.isEmpty() ? group.get(0) : nearest(group, own.get(own.size() / 2));
+        SeenFile other = one.date().map(day -> nearest(others, day)).orElse(others.get(0));
+        SeenRows rows = one.rowsLike(other);
+        SeenRows theirs = other.rowsLike(one);
+        return (withFigures ? rows.equality(theirs) : rows.withoutNumbers().equality(theirs.withoutNumbers()))
+                > MAX_AGREEMENT;
     }
 
     private static SeenFile nearest(List<SeenFile> group, LocalDate day) {
