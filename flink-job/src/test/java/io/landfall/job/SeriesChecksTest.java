@@ -10,6 +10,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.Unusual;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +64,13 @@ class SeriesChecksTest {
                             dataset,
                             dataset.endsWith("-old") ? "" : "{property: landfall.series, value: " + series + "}"));
         }
+        Files.writeString(
+                datasets.resolve("depots.odcs.yaml"),
+                CONTRACT.formatted(
+                        "depots",
+                        "{property: landfall.series, value: additions}, {property: landfall.reading, value: ask},"
+                                + " {property: landfall.filePattern, value: '**.csv'},"
+                                + " {property: landfall.senders, value: [{name: Hill}, {name: Lake}]}"));
         job = RunningJob.direct(folder, datasets, Duration.ofMillis(200), 1 << 20);
     }
 
@@ -137,13 +145,29 @@ class SeriesChecksTest {
     void storesTheDateOfAFileOrAsksForIt() throws Exception {
         assertThat(days(send("dated", "на 16 марта 2025.csv", "amount\n4\n"))).containsExactly("2025-03-16");
         assertThat(days(send("dated", "на 17 марта 2025.csv", "amount\n4\n"))).containsExactly("2025-03-17");
-        assertThat(send("dated", "today.csv", "amount\n4\n").failure().map(LedgerEntry.Failure::reason))
-                .contains("no-date");
+        LedgerEntry undated = send("dated", "today.csv", "amount\n9\n");
+        String next =
+                undated.question().flatMap(Question::recommended).orElseThrow().value();
+        assertThat(days(answer(undated, next))).containsExactly("2025-03-18");
 
         LedgerEntry answered = answer(send("dated", "03-04-2025.csv", "amount\n5\n6\n7\n8x\n9\n"), "mdy");
         assertThat(days(after(answered, "substitute", Map.of("column", "amount", "value", "8x", "by", "8"))))
                 .hasSize(5)
                 .containsOnly("2025-03-04");
+    }
+
+    @Test
+    void asksTheOwnerAboutAFileInOneSendersFolderWithTheNameOfAnother() throws Exception {
+        LedgerEntry own = send("depots", "2025/Hill/sales 2025-01.csv", days("2025-01", 5, ""));
+        assertThat(own.sender()).contains("Hill");
+        assertThat(own.checks()).contains(new Check(Check.Kind.DATE_AND_SENDER, Check.State.HOLDS));
+
+        LedgerEntry doubtful = send("depots", "2025/Hill/Lake 2025-02.csv", days("2025-02", 6, ""));
+        assertThat(doubtful.question().map(Question::kind)).contains(Question.Kind.FOREIGN_ROWS);
+        assertThat(rows("depots")).isEqualTo(15);
+
+        assertThat(answer(doubtful, "sender:Lake").sender()).contains("Lake");
+        assertThat(rows("depots")).isEqualTo(30);
     }
 
     private static List<String> days(LedgerEntry entry) throws Exception {

@@ -11,7 +11,6 @@ import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.manifest.Inspection;
@@ -211,8 +210,7 @@ public final class TryCommand implements Callable<Integer> {
                 }
             }
             ContractTrial.SourceFile file = context.withCompanions(name, contract, inspection);
-            ContractTrial trial = ContractTrial.of(
-                    contract, file, FileDates.pinned(contract, file.name(), inspection, answers), rows);
+            ContractTrial trial = ContractTrial.of(contract, file, file.dated(contract, inspection, answers), rows);
             return new Outcome(
                     name,
                     Optional.of(trial),

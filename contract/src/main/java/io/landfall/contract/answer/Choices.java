@@ -32,7 +32,7 @@ public final class Choices {
     public static boolean canLast(Question question, Question.Choice choice) {
         boolean isDoubt = question.kind() == Question.Kind.REPLACES
                 && Doubt.versionOf(question.id()).isPresent();
-        return (isDoubt || question.kind().canLast()) && !choice.value().equals(Question.REFUSE);
+        return (isDoubt || question.canLast()) && !choice.value().equals(Question.REFUSE);
     }
 
     /** The question as it fits into an event. */

@@ -30,6 +30,12 @@ public record Question(
     /** Starts an answer to {@link Kind#COLUMN} that names a header. */
     public static final String HEADER_PREFIX = "header:";
 
+    /** Starts an answer that names the sender of the file. */
+    public static final String SENDER_PREFIX = "sender:";
+
+    /** The subject of the question about the date of one file that states none. */
+    public static final String OWN_DATE = "own-date";
+
     /** Copies the list. */
     public Question {
         choices = List.copyOf(choices);
@@ -96,6 +102,11 @@ public record Question(
         return recommendsNone()
                 ? Optional.empty()
                 : choices.stream().skip(recommendation).findFirst();
+    }
+
+    /** Whether an answer can hold for later files. */
+    public boolean canLast() {
+        return kind.canLast() && !subject.equals(OWN_DATE);
     }
 
     /** Whether only a person can answer. */

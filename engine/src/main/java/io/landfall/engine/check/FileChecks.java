@@ -122,7 +122,7 @@ public final class FileChecks {
         if (check.kind() == OWN_TOTAL) {
             return ofTotal(table.total());
         }
-        return check.state() == State.HOLDS
+        return check.state() == State.HOLDS && check.kind() != Check.Kind.DATE_AND_SENDER
                 ? new Check(check.kind(), State.NOT_CHECKED, Message.of("check.sample"))
                 : check;
     }

@@ -1,6 +1,7 @@
 package io.landfall.engine.date;
 
 import io.landfall.contract.reading.Spelling.DateOrder;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Collections;
 import java.util.Map;
@@ -27,6 +28,12 @@ record DateInText(int start, int end, Map<DateOrder, LocalDateTime> meanings, in
     /** Its first meaning. */
     LocalDateTime value() {
         return meanings.values().iterator().next();
+    }
+
+    LocalDate firstDay() {
+        return months == 0
+                ? value().toLocalDate()
+                : value().toLocalDate().plusDays(1).minusMonths(months);
     }
 
     DateInText in(DateOrder order) {

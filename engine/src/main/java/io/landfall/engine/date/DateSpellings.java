@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class DateSpellings {
     private static final int FIRST_SHORT_YEAR = 1970;
     private static final String YEAR = "(?<y>(?:19|20)\\d\\d)";
+    private static final String NO_NUMBER_SIGN = "(?<![№#])(?<![№#] )";
     private static final String GAP = "[-._/, ]{0,3}";
     private static final String NUMBER = "(?<m>\\d\\d?)";
     private static final String MONTH = "(?<!\\p{L})(?<m>" + String.join("|", Vocabulary.monthNames()) + ")(?!\\p{L})";
@@ -42,8 +43,14 @@ final class DateSpellings {
             "(?: ?г(?:ода|\\.)?)?[-t_, ]{0,3}(?:в |at )?(?<h>[01]\\d|2[0-3]|\\d(?=:))"
                     + "(?<s>[-:._]?)(?<m>[0-5]\\d)(?:\\k<s>(?<sec>[0-5]\\d))?(?![-._/]?\\d)(?: ?(?<half>[ap])m(?!\\p{L}))?");
     private static final Pattern DIGITS_OR_MONTH = Pattern.compile("\\d+|" + MONTH);
-    private static final Pattern PART_OF_DATE = Pattern.compile("(?iu)(?<!\\d)" + YEAR + "(?!\\d)|" + MONTH);
-    private static final Pattern BARE_YEAR = Pattern.compile("(?<![№#])(?<![№#] )" + YEAR + "(?!\\d)");
+    private static final Pattern MONTH_NAME = Pattern.compile(MONTH);
+
+    /** The period of an account, as in 2024-P01, has no certain days. */
+    private static final String NUMBERED_PERIOD = "(?:p|period|период)[-_ ]?(?:0?[1-9]|1[0-6])(?!\\d)";
+
+    private static final Pattern PART_OF_DATE = Pattern.compile("(?iu)(?:(?<!\\p{L})" + NUMBERED_PERIOD + GAP
+            + "|(?<!\\d))" + YEAR + "(?!\\d)(?:" + GAP + NUMBERED_PERIOD + ")?|" + MONTH);
+    private static final Pattern BARE_YEAR = Pattern.compile(NO_NUMBER_SIGN + YEAR + "(?!\\d)");
 
     /** Each form has a year of four or two digits. Names without one, such as numbered files, need no search. */
     private static final Pattern ANY_YEAR =
@@ -54,10 +61,11 @@ final class DateSpellings {
             List.of(
                     day(YEAR + "(?<s>[-._/ ])" + NUMBER + "(?:\\k<s>|/)(?<d>\\d\\d?)(?!\\d|(?!\\k<s>)\\.\\d\\d\\.)"),
                     numbers("(?<a>\\d\\d?)(?<s>[-._/ ])(?<b>\\d\\d?)\\k<s>" + YEAR + "(?!\\d)"),
-                    day(YEAR + "(?<m>0[1-9]|1[0-2])(?<d>[0-3]\\d)(?=(?:\\d{4}|\\d{6})?(?!\\d))"),
-                    numbers("(?<a>[0-3]\\d)(?<s>)(?<b>[0-3]\\d)" + YEAR + "(?!\\d)")),
+                    day(NO_NUMBER_SIGN + YEAR
+                            + "(?<m>0[1-9]|1[0-2])(?<d>0[1-9]|[12]\\d|3[01])(?=(?:\\d{4}|\\d{6})?(?!\\d))"),
+                    numbers(NO_NUMBER_SIGN + "(?<a>[0-3]\\d)(?<s>)(?<b>[0-3]\\d)" + YEAR + "(?!\\d)")),
             List.of(
-                    day("(?<![№#])(?<![№#] )(?<!\\p{L})" + DAY + GAP + "(?:of )?" + NO_NOMINATIVE + MONTH + GAP + YEAR
+                    day(NO_NUMBER_SIGN + "(?<!\\p{L})" + DAY + GAP + "(?:of )?" + NO_NOMINATIVE + MONTH + GAP + YEAR
                             + "(?!\\d)"),
                     day(MONTH + GAP + "(?:\\d\\d? ?[-–] ?)?" + DAY + "[-._, ]{1,2}" + YEAR + "(?!\\d)"),
                     day(YEAR + GAP + MONTH + GAP + DAY + "(?!\\d)"),
@@ -118,6 +126,17 @@ final class DateSpellings {
         in(lower.toString())
                 .forEach(date -> rest.replace(date.start(), date.end(), " ".repeat(date.end() - date.start())));
         return PART_OF_DATE.matcher(rest).replaceAll(" ").replaceAll(" +", " ");
+    }
+
+    /** The number of the month that a text in lower case names, if it names exactly one. */
+    static Optional<Integer> onlyMonth(String text) {
+        List<Integer> months = MONTH_NAME
+                .matcher(text)
+                .results()
+                .map(name -> Vocabulary.month(name.group()))
+                .distinct()
+                .toList();
+        return months.stream().filter(any -> months.size() == 1).findFirst();
     }
 
     /** What stays of a text from one date to the next. */

@@ -8,9 +8,12 @@ import io.landfall.contract.text.NameSpellings;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.question.TitleQuestions;
 import io.landfall.format.source.UnreadableFileException;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -76,8 +79,7 @@ final class DatedText {
     /** Its date, or an exception with the question or the refusal. */
     LocalDateTime date(Decisions decisions) throws UnreadableFileException {
         if (!hasDate()) {
-            throw new UnreadableFileException(
-                    FileDates.REASON, Message.of("date.missing").with("place", place()));
+            throw missing();
         }
         List<DateInText> ofData = IntStream.range(0, found.size())
                 .filter(i -> !isOfPrinting(i))
@@ -99,6 +101,50 @@ final class DatedText {
             decisions.decide(TitleQuestions.printedDate(source, DateSpellings.shape(text + "!"), inWords(date)));
         }
         return date;
+    }
+
+    UnreadableFileException missing() {
+        return new UnreadableFileException(
+                FileDates.REASON, Message.of("date.missing").with("place", place()));
+    }
+
+    /** Its date, if that needs no question. */
+    Optional<StatedDate> stated() {
+        return hasDate() ? FileDates.unasked(List.of(this), Map.of()).map(this::endingOn) : Optional.empty();
+    }
+
+    /** The period or range of this text that ends with a date, or else that day. */
+    StatedDate endingOn(LocalDateTime date) {
+        LocalDate first = date.toLocalDate();
+        boolean isOfData = source != DateSource.TITLE;
+        for (int i = 0; i < found.size() && hasDate(); i++) {
+            if (found.get(i).meanings().containsValue(date)) {
+                boolean endsRange = i > 0 && isRange(found.get(i - 1), found.get(i));
+                int months = FormPeriods.endingWith(found.get(i), text).orElse(0);
+                first = Collections.min(List.of(
+                        first,
+                        date.toLocalDate().plusDays(1).minusMonths(months),
+                        endsRange ? found.get(i - 1).firstDay() : first));
+                isOfData |= endsRange || isEvident(List.of(found.get(i)));
+            }
+        }
+        return new StatedDate(source, first, date, isOfData);
+    }
+
+    /** The month that a name has without a year, in the year that is nearest to a date. */
+    Optional<StatedDate> monthNear(LocalDateTime date) {
+        if (source == DateSource.TITLE || !found.isEmpty()) {
+            return Optional.empty();
+        }
+        return DateSpellings.onlyMonth(text)
+                .map(month -> YearMonth.from(date).plusMonths(Math.floorMod(month - date.getMonthValue() + 6, 12) - 6L))
+                .map(month -> new StatedDate(
+                        source, month.atDay(1), month.atEndOfMonth().atStartOfDay(), true));
+    }
+
+    /** One of its dates with its place, for people. */
+    Message label(StatedDate date) {
+        return Message.of("date.with-place").with("date", inWords(date.date())).with("place", place());
     }
 
     /** The length of its most exact period, in months; empty if it names only days, and one ends a month. */
@@ -199,7 +245,7 @@ final class DatedText {
                                 : date.toString());
     }
 
-    private Message place() {
+    Message place() {
         String shown = Decisions.shown(written);
         return switch (source) {
             case TITLE -> Message.of("date.in-title");

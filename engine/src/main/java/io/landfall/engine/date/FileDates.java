@@ -11,6 +11,7 @@ import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.NameSpellings;
 import io.landfall.engine.layout.decision.Decisions;
@@ -77,13 +78,26 @@ public final class FileDates {
                 .or(() -> unasked(texts(source, path, entry.layout(), entry.parameters()), entry.allAnswers()));
     }
 
+    /** The date that an inspected file has in the contract's place, if that needs no question. */
+    public static Optional<LocalDateTime> unasked(DatasetContract contract, String path, DatedFile.Content content) {
+        return TitleDates.columnOfFile(contract).isPresent()
+                ? TitleDates.pinned(contract, content.layout()).stream().max(Comparator.naturalOrder())
+                : unasked(
+                        texts(
+                                source(contract),
+                                contract.senders().withinFolder(path),
+                                content.layout(),
+                                content.parameters()),
+                        Map.of());
+    }
+
     /**
      * An inspection with the date among its parameters. One that has it already, from an earlier generation, stays.
      *
-     * @throws UnreadableFileException if the date is missing, or with a question if it is ambiguous
+     * @throws UnreadableFileException with a question if the date is missing, ambiguous, or contradicted by another place
      */
     public static Inspection pinned(
-            DatasetContract contract, String path, Inspection found, Map<String, String> answers)
+            DatasetContract contract, Arrival arrival, Inspection found, Map<String, String> answers)
             throws UnreadableFileException {
         DateSource source = source(contract);
         if (source == DateSource.MODIFIED
@@ -92,21 +106,8 @@ public final class FileDates {
             return found;
         }
         Decisions decisions = new Decisions(answers, Decisions.Asker.WAIT);
-        List<LocalDateTime> dates = TitleDates.pinned(contract, found.layout());
-        if (dates.isEmpty()) {
-            List<DatedText> texts =
-                    texts(source, contract.senders().withinFolder(path), found.layout(), found.parameters());
-            dates = dates(texts, decisions);
-            if (contract.series()
-                    .flatMap(SeriesRules::dateColumn)
-                    .equals(contract.overview().time())) {
-                for (DatedText text : texts) {
-                    FormPeriods.check(text, contract, decisions);
-                }
-            }
-        }
+        List<LocalDateTime> dates = inPlace(contract, arrival.path(), found, decisions);
         Map<String, String> parameters = new HashMap<>(found.parameters());
-        parameters.put(parameter(source), Collections.max(dates).toString());
         if (Set.copyOf(dates).size() > 1) {
             if (TotalRules.of(contract).isSnapshots()) {
                 throw new UnreadableFileException(
@@ -120,11 +121,58 @@ public final class FileDates {
                                                         .toList(),
                                                 3)));
             }
+            parameters.put(parameter(source), Collections.max(dates).toString());
             for (int table = 0; table < dates.size(); table++) {
                 parameters.put(
                         parameter(source) + "." + (table + 1), dates.get(table).toString());
             }
+            return decided(found, found.layout(), parameters, decisions);
         }
+        DatedFile file = arrival.file(contract, found, dates.stream().findFirst());
+        LocalDateTime date = dates.isEmpty()
+                ? new MissingDate(contract, arrival, file).settle(decisions)
+                : new DateCheck(arrival, file, source).settle(decisions);
+        parameters.put(parameter(source), date.toString());
+        return decided(
+                found, found.layout().map(layout -> TitleDates.with(date, layout, contract)), parameters, decisions);
+    }
+
+    /** The date of the file or of each table; none if the contract's place has none. */
+    private static List<LocalDateTime> inPlace(
+            DatasetContract contract, String path, Inspection found, Decisions decisions)
+            throws UnreadableFileException {
+        if (TitleDates.columnOfFile(contract).isPresent()) {
+            List<LocalDateTime> dates = TitleDates.pinned(contract, found.layout());
+            if (!dates.isEmpty()
+                    && dates.size() < found.layout().orElseThrow().tables().size()) {
+                throw new DatedText(DateSource.TITLE, "").missing();
+            }
+            return dates;
+        }
+        List<DatedText> texts =
+                texts(source(contract), contract.senders().withinFolder(path), found.layout(), found.parameters());
+        if (texts.stream().noneMatch(DatedText::hasDate)) {
+            return List.of();
+        }
+        List<LocalDateTime> dates = dates(texts, decisions);
+        for (DatedText text : texts) {
+            checkPeriod(text, contract, decisions);
+        }
+        return dates;
+    }
+
+    static void checkPeriod(DatedText text, DatasetContract contract, Decisions decisions)
+            throws UnreadableFileException {
+        if (contract.series()
+                .flatMap(SeriesRules::dateColumn)
+                .equals(contract.overview().time())) {
+            FormPeriods.check(text, contract, decisions);
+        }
+    }
+
+    /** An inspection with the notes, answers and checks of further decisions. */
+    static Inspection decided(
+            Inspection found, Optional<TableLayout> layout, Map<String, String> parameters, Decisions decisions) {
         return new Inspection(
                 found.charset(),
                 found.header(),
@@ -133,14 +181,17 @@ public final class FileDates {
                 Stream.concat(found.notes().stream(), decisions.notes().stream())
                         .toList(),
                 found.companions(),
-                found.layout().map(layout -> answered(layout, decisions.used())),
-                parameters);
+                layout.map(own -> decided(own, decisions)),
+                parameters,
+                found.growth());
     }
 
-    private static TableLayout answered(TableLayout layout, Map<String, String> more) {
+    private static TableLayout decided(TableLayout layout, Decisions decisions) {
         Map<String, String> answers = new HashMap<>(layout.answers());
-        answers.putAll(more);
-        return layout.withAnswers(answers);
+        answers.putAll(decisions.used());
+        List<Check> checks = Check.combined(Stream.concat(layout.checks().stream(), decisions.checks().stream())
+                .toList());
+        return new TableLayout(layout.format(), layout.charset(), layout.tables(), answers, layout.rowDigest(), checks);
     }
 
     /** The cell of the date column in a table of a file, from 0, in the column's format. Empty if no date is pinned. */
@@ -190,7 +241,7 @@ public final class FileDates {
         return DateSpellings.removedFrom(NameSpellings.composed(name));
     }
 
-    private static DateSource source(DatasetContract contract) {
+    static DateSource source(DatasetContract contract) {
         return contract.series().map(SeriesRules::date).orElse(DateSource.MODIFIED);
     }
 
@@ -198,7 +249,7 @@ public final class FileDates {
         return "landfall.date." + source.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Optional<LocalDateTime> unasked(List<DatedText> texts, Map<String, String> answers) {
+    static Optional<LocalDateTime> unasked(List<DatedText> texts, Map<String, String> answers) {
         try {
             return dates(texts, new Decisions(answers, Decisions.Asker.WAIT)).stream()
                     .max(Comparator.naturalOrder());
@@ -217,7 +268,7 @@ public final class FileDates {
     }
 
     /** One text for the file, or one for each of its tables. */
-    private static List<DatedText> texts(
+    static List<DatedText> texts(
             DateSource source, String path, Optional<TableLayout> layout, Map<String, String> parameters) {
         return switch (source) {
             case ROWS, MODIFIED -> List.of();
@@ -236,13 +287,17 @@ public final class FileDates {
     private static DatedText title(Map<String, String> parameters) {
         return new DatedText(
                 DateSource.TITLE,
-                new TreeMap<>(parameters)
-                        .entrySet().stream()
-                                .filter(line -> line.getKey().startsWith(TITLE))
-                                .map(line ->
-                                        line.getKey().substring(TITLE.length()).replaceFirst("^\\d+'*$", "") + ": "
-                                                + line.getValue())
-                                .filter(line -> new DatedText(DateSource.TITLE, line).hasDate())
-                                .collect(Collectors.joining("\n")));
+                titleLines(parameters).stream()
+                        .filter(line -> new DatedText(DateSource.TITLE, line).hasDate())
+                        .collect(Collectors.joining("\n")));
+    }
+
+    static List<String> titleLines(Map<String, String> parameters) {
+        return new TreeMap<>(parameters)
+                .entrySet().stream()
+                        .filter(line -> line.getKey().startsWith(TITLE))
+                        .map(line -> line.getKey().substring(TITLE.length()).replaceFirst("^\\d+'*$", "") + ": "
+                                + line.getValue())
+                        .toList();
     }
 }

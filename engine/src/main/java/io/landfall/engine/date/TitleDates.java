@@ -10,8 +10,10 @@ import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.format.source.UnreadableFileException;
 import java.time.LocalDateTime;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -54,17 +56,34 @@ public final class TitleDates {
                 : pinned;
     }
 
-    /** For each table its date, if the date of the file stands in a certain cell. */
-    static List<LocalDateTime> pinned(DatasetContract contract, Optional<TableLayout> layout) {
-        return contract
-                .series()
+    /** The column that takes the date of the file from a certain cell of the title. */
+    public static Optional<String> columnOfFile(DatasetContract contract) {
+        return contract.series()
                 .filter(series -> series.date() == DateSource.TITLE)
                 .flatMap(SeriesRules::dateColumn)
-                .stream()
+                .filter(contract.reading().fromTitle()::containsKey);
+    }
+
+    /** The dates that the tables have for that column. */
+    static List<LocalDateTime> pinned(DatasetContract contract, Optional<TableLayout> layout) {
+        return columnOfFile(contract).stream()
                 .flatMap(column -> layout.stream()
                         .flatMap(found -> found.tables().stream())
                         .flatMap(table -> Stream.ofNullable(table.titles().get(column))))
                 .map(LocalDateTime::parse)
                 .toList();
+    }
+
+    /** A layout whose tables have a date for that column, whatever their titles say. */
+    static TableLayout with(LocalDateTime date, TableLayout layout, DatasetContract contract) {
+        return columnOfFile(contract)
+                .map(column -> layout.withTables(layout.tables().stream()
+                        .map(table -> {
+                            Map<String, String> titles = new HashMap<>(table.titles());
+                            titles.put(column, date.toString());
+                            return table.withTitles(titles);
+                        })
+                        .toList()))
+                .orElse(layout);
     }
 }

@@ -15,7 +15,6 @@ import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ProposedContract;
-import io.landfall.engine.date.FileDates;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.HeaderHistory;
@@ -198,7 +197,7 @@ public record ContractDraft(
             try {
                 Inspection found =
                         new InspectContent(contract, Long.MAX_VALUE, answers).inspect(file.original(), assume);
-                return use.of(FileDates.pinned(contract, file.name(), found, answers));
+                return use.of(file.dated(contract, found, answers));
             } catch (UnreadableFileException e) {
                 // Questions about the date, and those of a large file, come after the search for a layout.
                 Question question = e.question().orElseThrow(() -> e);

@@ -6,16 +6,20 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Kind;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.layout.decision.Decisions;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Questions about what the title or the path of a file states: date, period, sender, unit and rate. */
 public final class TitleQuestions {
 
     /** The answer that a sender is the known one. */
     public static final String SAME = "same";
+
+    private static final int MAX_DATES = 3;
 
     private TitleQuestions() {}
 
@@ -42,6 +46,57 @@ public final class TitleQuestions {
             entry.choice(String.valueOf(i + 1), dates.get(i));
         }
         return entry.question();
+    }
+
+    /**
+     * The date of one file that has none in its contract's place. An answer is a date and time.
+     *
+     * @param dates the likeliest first
+     */
+    public static Question ownDate(
+            String path, Message place, Map<LocalDateTime, Message> dates, Optional<LocalDateTime> recommended) {
+        Entry entry = ownDate(path, Message.of("date.unknown").with("place", place));
+        Stream.concat(recommended.stream(), dates.keySet().stream())
+                .distinct()
+                .limit(MAX_DATES)
+                .forEach(date -> entry.choice(date.toString(), dates.getOrDefault(date, Message.NONE)));
+        return recommended.isPresent() ? entry.orRefuse() : entry.orRefuse().withoutRecommendation();
+    }
+
+    /** The id of that question, whatever its choices. */
+    public static String ownDateId(String path) {
+        return ownDate(path, Message.NONE).orRefuse().id();
+    }
+
+    private static Entry ownDate(String path, Message text) {
+        return Entry.of(Kind.DATE_ORDER, Question.OWN_DATE, Decisions.scope(List.of(path)), text);
+    }
+
+    /** A place with the date that it states, for people. */
+    public record Place(DateSource source, Message date) {
+        private String value() {
+            return source.name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** About two places that contradict each other. An answer is a place, and files share it if their {@code keys} are equal. */
+    public static Question otherDate(List<String> keys, Place own, Place other, Optional<DateSource> recommended) {
+        Message text = Message.of("date.contradiction").with("one", own.date()).with("other", other.date());
+        Question question = ofDate(own.source(), other.value() + " " + keys, text)
+                .choice(own.value(), own.date())
+                .choice(other.value(), other.date(), recommended.equals(Optional.of(other.source())))
+                .orRefuse();
+        return recommended.isPresent() ? question : question.withoutRecommendation();
+    }
+
+    /** Whose file it is. Its kind is one that only the owner of the dataset can answer. */
+    public static Question otherSender(String path, Message fault, String own, String other) {
+        Message text = Message.of("date.whose").with("fault", fault);
+        return Entry.of(Kind.FOREIGN_ROWS, "sender", Decisions.scope(List.of(path, own, other)), text)
+                .choice(Question.SENDER_PREFIX + own, Message.text(Decisions.shown(own)))
+                .choice(Question.SENDER_PREFIX + other, Message.text(Decisions.shown(other)))
+                .orRefuse()
+                .withoutRecommendation();
     }
 
     private static Entry ofDate(DateSource source, String shape, Message text) {

@@ -10,6 +10,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.check.UnstoredRows;
+import io.landfall.engine.date.Arrival;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.LocalInspection;
@@ -201,16 +202,17 @@ public record ContractTrial(
      */
     public record SourceFile(
             String name, Original original, Instant arrivedAt, Map<String, String> parameters, String hdfs) {
+        /** Its inspection with its date, as {@link FileDates#pinned} gives it for a file without neighbours. */
+        public Inspection dated(DatasetContract contract, Inspection inspection, Map<String, String> answers)
+                throws UnreadableFileException {
+            return FileDates.pinned(contract, Arrival.alone(name, arrivedAt), inspection, answers);
+        }
+
         /** The file as landing would describe it. */
         public LandedFile landed(DatasetContract contract, Inspection inspection) throws IOException {
             Optional<String> sender = contract.senders().ofPath(name);
             return LocalInspection.landed(
-                            contract,
-                            name,
-                            original,
-                            arrivedAt,
-                            parameters,
-                            FileDates.pinned(contract, name, inspection, Map.of()))
+                            contract, name, original, arrivedAt, parameters, dated(contract, inspection, Map.of()))
                     .withSender(sender.isPresent() ? sender : SenderInRows.find(contract, original, inspection));
         }
     }

@@ -10,12 +10,14 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 
 /** Compares a file with its neighbours by date. Each check ends at the first sign that the file is usual, as nearly all are. */
@@ -59,6 +61,23 @@ public final class Comparison {
                 : DoubtPolicy.of(contract).asksAboutOtherFiles()
                         && notes.stream().anyMatch(GrossReasons::isGross)
                         && Recording.of(contract).isEmpty();
+    }
+
+    /**
+     * What the comparison of a file's rows with its name means for its check of date and sender. Empty without a series, or if the
+     * rows take their date from the name.
+     */
+    public static Optional<Check> dateCheck(DatasetContract contract, Supplier<Profile> file, List<Message> notes) {
+        Optional<Column> time = PeriodCheck.timeColumn(contract)
+                .filter(column -> contract.series()
+                        .filter(series -> !series.dateColumn().equals(Optional.of(column.name())))
+                        .isPresent());
+        return time.flatMap(column -> notes.stream()
+                .filter(note -> note.code().equals("unusual.named"))
+                .map(note -> new Check(Check.Kind.DATE_AND_SENDER, Check.State.FAILS, note))
+                .findFirst()
+                .or(() -> Optional.of(new Check(Check.Kind.DATE_AND_SENDER, Check.State.HOLDS))
+                        .filter(any -> new PeriodCheck(file.get(), column, contract.columns()).holds())));
     }
 
     /** Compares with all usual neighbours, which include what counts at the file's own path. */
@@ -129,7 +148,8 @@ public final class Comparison {
         }
         RowCountCheck.finding(file, peers, time).ifPresent(findings::add);
         time.filter(column -> file.of(column).hasDays())
-                .flatMap(column -> new PeriodCheck(file, column, contract.columns()).finding(peers, baseline))
+                .flatMap(column -> new PeriodCheck(file, column, contract.columns())
+                        .finding(peers, baseline, DoubtPolicy.of(contract).asksAboutOtherFiles()))
                 .ifPresent(findings::add);
         for (Column column : contract.columns()) {
             ValueChecks.emptiness(file, peers, column).ifPresent(findings::add);

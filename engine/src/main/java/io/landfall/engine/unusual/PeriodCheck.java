@@ -5,15 +5,16 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.date.StatedDate;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Compares the days of the column that dates a row: with the file's name, with the sequence of files, and by their number. */
 final class PeriodCheck {
-    /** A late or corrected file of the last months is usual, and so is a name that gives the day of an export. */
-    static final int MAX_DAYS_BACK = 125;
+    static final int MAX_DAYS_BACK = StatedDate.MAX_DAYS_APART;
 
     /** A few missing months are usual; a wrong year is not. */
     static final int MAX_DAYS_AHEAD = 300;
@@ -52,13 +53,14 @@ final class PeriodCheck {
                 .findFirst();
     }
 
-    Optional<Finding> finding(List<Profile> peers, Baseline baseline) {
+    /** With {@code isExact}, the rows must also meet the month or quarter in the name. */
+    Optional<Finding> finding(List<Profile> peers, Baseline baseline, boolean isExact) {
         List<Profile> known =
                 peers.stream().filter(peer -> peer.of(column).hasDays()).toList();
         if (known.size() < Baseline.MIN_FILES) {
             return Optional.empty();
         }
-        return againstName(known)
+        return againstName(known, isExact)
                 .or(() -> new SequenceCheck(file, column, columns, baseline)
                         .leftBehind(agreesWithName(file))
                         .map(this::outOfSequence))
@@ -66,10 +68,13 @@ final class PeriodCheck {
     }
 
     /** Names count as evidence where those of most neighbours agree with their rows. */
-    private Optional<Finding> againstName(List<Profile> known) {
-        if (file.stated().isEmpty()
-                || agreesWithName(file)
-                || 3 * known.stream().filter(this::agreesWithName).count() < 2L * known.size()) {
+    private Optional<Finding> againstName(List<Profile> known, boolean isExact) {
+        boolean isFar = !agreesWithName(file) && mostly(known, this::agreesWithName);
+        boolean isBeside = isExact
+                && daysAfterName(file) != 0
+                && !meetsNamedPeriod(file).orElse(true)
+                && mostly(known, peer -> meetsNamedPeriod(peer).orElse(false));
+        if (file.stated().isEmpty() || !(isFar || isBeside)) {
             return Optional.empty();
         }
         Message reason = Message.of("unusual.named")
@@ -77,6 +82,25 @@ final class PeriodCheck {
                 .with("period", period(own))
                 .with("date", file.stated().get());
         return Optional.of(Finding.of(reason, file, this::daysAfterName, 0));
+    }
+
+    private static boolean mostly(List<Profile> known, Predicate<Profile> holds) {
+        return 3 * known.stream().filter(holds).count() >= 2L * known.size();
+    }
+
+    /** Empty for a name with a day, which may be that of an export, or with a year, which may be a financial one. */
+    private Optional<Boolean> meetsNamedPeriod(Profile other) {
+        ColumnFigures days = other.of(column);
+        return StatedDate.ofName(other.file().name())
+                .filter(StatedDate::isPartOfYear)
+                .map(named ->
+                        named.overlaps(LocalDate.ofEpochDay(days.firstDay()), LocalDate.ofEpochDay(days.lastDay())));
+    }
+
+    /** Whether the rows were compared with a date outside of them, and are near it. */
+    boolean holds() {
+        return agreesWithName(file)
+                && (daysAfterName(file) == 0 || meetsNamedPeriod(file).orElse(true));
     }
 
     private boolean agreesWithName(Profile other) {

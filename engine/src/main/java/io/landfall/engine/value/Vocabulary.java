@@ -63,6 +63,7 @@ public final class Vocabulary {
         PERIOD,
         CORRECTED,
         OUTDATED,
+        LATEST,
         VERSION,
         CODE,
         DOTTED_CODE,

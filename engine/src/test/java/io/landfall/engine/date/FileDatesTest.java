@@ -38,8 +38,8 @@ class FileDatesTest {
     private static List<String> column(
             DatasetContract contract, String name, byte[] content, Map<String, String> answers) throws IOException {
         ContractTrial.SourceFile file = Reading.file(name, content);
-        Inspection found = FileDates.pinned(
-                contract, name, new InspectContent(contract, Long.MAX_VALUE).inspect(file.original()), answers);
+        Inspection found =
+                file.dated(contract, new InspectContent(contract, Long.MAX_VALUE).inspect(file.original()), answers);
         return ContractTrial.of(contract, file, found, 10).stored().kept().stream()
                 .map(row -> row.get(2).orElseThrow())
                 .toList();
@@ -85,6 +85,7 @@ class FileDatesTest {
                 "март 2026 на 16.03.2026",
                 "shop-12-2026-03-16",
                 "order 12345678 2026-03-16",
+                "order 20190137 2026-03-16",
                 "1.2.2026 - 16.3.2026"
             })
     void readsADayInItsUsualSpellings(String name) {
@@ -147,11 +148,14 @@ class FileDatesTest {
                 "week 12 2026",
                 "заказ № 2019",
                 "2026-03/stock",
+                "invoice № 20260316",
                 "market 120260316"
             })
-    void refusesANameWithoutADate(String name) {
-        assertThatThrownBy(() -> column(BY_NAME, name + ".csv", Reading.utf8(ROWS), Map.of()))
-                .hasMessageContainingAll("no valid date in the file name", "such as 2026-03-16");
+    void asksAboutANameWithoutADate(String name) {
+        Question asked = question(BY_NAME, name + ".csv", Reading.utf8(ROWS));
+
+        assertThat(asked.text().english()).contains("no valid date in the file name", "such as 2026-03-16");
+        assertThat(asked.recommended()).isEmpty();
     }
 
     @Test

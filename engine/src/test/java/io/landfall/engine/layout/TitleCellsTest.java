@@ -69,7 +69,7 @@ class TitleCellsTest {
             Depot: East      | SENDER | Depot: ____;Month: May          | has no value for 'Depot'
             Depot: East      | SENDER | Depot manager: Lee              | has no value for 'Depot'
             Depot: East      | SENDER | Depot: East/Depot: West         | several values
-            Month: May 2025  | DATE   | Month: June/Signed: 03.07.2025  | no valid date for 'Month'
+            Month: May 2025  | DATE   | Month: June/Signed: 03.07.2025  | no valid date in the title
             """)
     void refusesAFileWithoutItsDateOrSender(String title, Role role, String next, String cause) throws IOException {
         DatasetContract contract = marked(title, 1, 0, role);

@@ -91,6 +91,21 @@ class ArchiveTest {
     }
 
     @Test
+    void findsTheRowsOfAnotherMonthThanTheNameSaysButNotAFewLateOnes() {
+        send(Arrival.TOGETHER, months(month -> switch (month) {
+            case 10 -> named(month, rows(month - 1, 56, 100));
+            case 20 ->
+                named(
+                        month,
+                        Stream.concat(rows(month - 1, 56, 100).stream().skip(52), rows(month, 52, 100).stream())
+                                .toList());
+            default -> named(month, rows(month, 56, 100));
+        }));
+
+        assertThat(doubted()).containsExactly("2021-11.csv");
+    }
+
+    @Test
     void olderFilesThatComeLateAreUsual() {
         IntStream.of(19, 20, 21, 13, 2, 12).forEach(month -> sendAlone(named(month, rows(month, 56, 100))));
 

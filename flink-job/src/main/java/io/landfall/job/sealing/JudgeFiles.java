@@ -115,8 +115,9 @@ final class JudgeFiles {
                                     .toList(),
                             Optional.empty(),
                             following.get().source().checks().stream()
-                                    .filter(check -> check.kind() == Check.Kind.USUAL)
-                                    .findFirst()));
+                                    .filter(check -> check.kind() == Check.Kind.USUAL
+                                            || check.kind() == Check.Kind.DATE_AND_SENDER)
+                                    .toList()));
         }
         for (int place = 0; place < entries.size(); place++) {
             LandedFile file = manifest.files().get(place);
@@ -130,8 +131,8 @@ final class JudgeFiles {
                 if (verdict.failure().isPresent()) {
                     fail(entry, verdict.failure().get(), file, judged.ranges(), footers);
                 } else if (!judged.checks().isEmpty()) {
-                    entry.checks(Stream.concat(judged.checks().stream(), verdict.check().stream())
-                            .toList());
+                    entry.checks(Check.combined(Stream.concat(judged.checks().stream(), verdict.checks().stream())
+                            .toList()));
                 }
             }
         }

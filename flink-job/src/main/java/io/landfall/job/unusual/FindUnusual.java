@@ -75,9 +75,9 @@ public final class FindUnusual {
      * What the comparison means for a file.
      *
      * @param failure present if the file waits for an answer, or was refused with one
-     * @param check empty if it seems usual, but has too few neighbours for all comparisons
+     * @param checks without that for unusual files if it seems usual, but has too few neighbours for all comparisons
      */
-    public record Verdict(List<Message> notes, Optional<Failure> failure, Optional<Check> check) {}
+    public record Verdict(List<Message> notes, Optional<Failure> failure, List<Check> checks) {}
 
     /** The verdicts by file id; files without a remark or a check have none. The same unit always gets the same verdicts. */
     public Map<String, Verdict> judge(Manifest manifest, DatasetContract contract, List<Candidate> files)
@@ -94,7 +94,7 @@ public final class FindUnusual {
                     new Verdict(
                             List.of(),
                             Optional.of(new Failure(STAGE, "refused", Message.of("comparison.refused"))),
-                            Optional.empty()));
+                            List.of()));
         }
         Map<UnitRef, Compared> known = log.read(first.dataset());
         Compared result =
@@ -123,8 +123,13 @@ public final class FindUnusual {
         Map<String, Verdict> verdicts = new HashMap<>();
         for (Candidate candidate : files) {
             FileRef file = candidate.file().file();
-            List<Message> notes = result.notes().get(file.fileId());
-            if (notes != null) {
+            List<Message> notes = result.notes().getOrDefault(file.fileId(), List.of());
+            List<Check> checks = Stream.of(
+                            check(notes, usual),
+                            Comparison.dateCheck(contract, () -> candidate.profile(contract), notes))
+                    .flatMap(Optional::stream)
+                    .toList();
+            if (!notes.isEmpty()) {
                 String asksWith = result.questions().getOrDefault(file.fileId(), file.fileId());
                 Question question = Unusual.question(
                         new FileRef(file.dataset(), asksWith, file.generation(), file.name()),
@@ -136,9 +141,9 @@ public final class FindUnusual {
                                 waits(candidate.file(), notes, contract)
                                         ? Optional.of(new UnreadableFileException(question).failure(STAGE))
                                         : Optional.empty(),
-                                check(notes, usual)));
-            } else if (usual.isPresent()) {
-                verdicts.put(file.fileId(), new Verdict(List.of(), Optional.empty(), usual));
+                                checks));
+            } else if (!checks.isEmpty()) {
+                verdicts.put(file.fileId(), new Verdict(List.of(), Optional.empty(), checks));
             }
         }
         return verdicts;

@@ -85,6 +85,7 @@ public record CheckList(List<Check> checks) {
     public List<Message> reasons() {
         return in(State.FAILS).stream()
                 .filter(check -> !STATED_ELSEWHERE.contains(check.kind()))
+                .filter(check -> !check.detail().code().startsWith("unusual."))
                 .map(check -> Message.of("unusual.check").with("failure", failure(check)))
                 .toList();
     }

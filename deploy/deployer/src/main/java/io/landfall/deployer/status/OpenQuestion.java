@@ -95,7 +95,7 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
     }
 
     private boolean canLast() {
-        return question.kind().canLast()
+        return question.canLast()
                 || (question.kind() == Question.Kind.REPLACES
                         && Doubt.versionOf(id).isPresent());
     }

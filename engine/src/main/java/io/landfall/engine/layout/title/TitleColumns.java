@@ -79,6 +79,9 @@ public final class TitleColumns {
         boolean isDate = TitleDates.areTakenBy(column);
         List<String> found = title.find(place, isDate);
         if (found.isEmpty()) {
+            if (TitleDates.columnOfFile(terms.contract()).equals(Optional.of(column.name()))) {
+                return Optional.empty(); // another place may date the file, or else it asks
+            }
             if (isNeeded(terms.contract(), column)) {
                 throw new UnreadableFileException(
                         REASON,

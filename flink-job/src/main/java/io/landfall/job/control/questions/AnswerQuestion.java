@@ -93,6 +93,9 @@ public final class AnswerQuestion implements Handler {
             boolean isUnusual = waiting.question().map(Question::kind).equals(Optional.of(Question.Kind.UNUSUAL));
             answers.put(
                     isUnusual ? Unusual.questionId(waiting.file()) : order.required(Argument.QUESTION), plan.choice());
+            if (plan.choice().startsWith(Question.SENDER_PREFIX)) {
+                answers.put(Senders.QUESTION, plan.choice().substring(Question.SENDER_PREFIX.length()));
+            }
             return new Terms(
                     contract,
                     waiting.corrections(),

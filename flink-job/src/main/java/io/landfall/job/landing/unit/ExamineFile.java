@@ -10,6 +10,7 @@ import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
+import io.landfall.engine.date.Arrival;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
@@ -25,10 +26,12 @@ import io.landfall.job.landing.copy.FindSender;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.OpenProofs;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Decides whether a copied file goes on, waits for an answer, or is refused, and keeps its companions. */
@@ -54,7 +57,12 @@ final class ExamineFile {
      * @throws IOException if HDFS fails
      */
     ExaminedFile examine(
-            Claim claim, DatasetContract contract, CopiedFile file, Optional<RawCopy> raw, OpenProofs proofs)
+            Claim claim,
+            DatasetContract contract,
+            CopiedFile file,
+            Optional<RawCopy> raw,
+            OpenProofs proofs,
+            Neighbours neighbours)
             throws IOException {
         CopiedFile copied = file;
         List<KeptCompanion> came = new ArrayList<>(copied.companions());
@@ -77,9 +85,13 @@ final class ExamineFile {
             }
             Map<String, String> answers =
                     new FindSender(hdfs, claim, contract, rangeBytes).answers(copied, copied.sender());
-            Inspection inspection = FileDates.pinned(
-                            contract, copied.file().name(), copied.inspection().orElseThrow(), answers)
-                    .pinning(answers, CodeQuestion::hasId);
+            Arrival arrival = neighbours.of(copied);
+            Inspection found = copied.inspection().orElseThrow();
+            if (!claim.keepsLayout()) {
+                found = neighbours.senders.checked(arrival, found, answers);
+            }
+            Inspection inspection =
+                    FileDates.pinned(contract, arrival, found, answers).pinning(answers, CodeQuestion::hasId);
             checkRows(inspection, contract);
             for (Inspection.EntryCompanion inside : inspection.companions()) {
                 came.removeIf(
@@ -101,6 +113,8 @@ final class ExamineFile {
                     : earlier.carryCorrections(claim, contract, examined, raw.get());
         } catch (UnreadableFileException e) {
             failure = e.failure(STAGE);
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
         } catch (InaccessibleException e) {
             failure = new Failure(STAGE, e.reason(), e.coded());
         } catch (InvalidContractException e) {

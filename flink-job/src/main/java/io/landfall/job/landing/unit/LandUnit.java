@@ -304,10 +304,11 @@ public final class LandUnit {
     /** Only a file that goes on makes later ones with its content duplicates. */
     private Examined examinedOnce(Claim claim, DatasetContract contract, RawCopies copied, OpenProofs proofs)
             throws IOException {
+        Neighbours neighbours = new Neighbours(hdfs, contract, copied.files());
         Map<FileRef, ExaminedFile> early = new HashMap<>();
         for (CopiedFile file : contract.arrival().companions().isEmpty() ? List.<CopiedFile>of() : copied.files()) {
             // Companions are part of the content.
-            early.put(file.file(), examining.examine(claim, contract, file, copied.single(), proofs));
+            early.put(file.file(), examining.examine(claim, contract, file, copied.single(), proofs, neighbours));
         }
         Function<CopiedFile, List<KeptCompanion>> companions = file -> Optional.ofNullable(early.get(file.file()))
                 .map(examined -> examined.companions().companions())
@@ -327,7 +328,7 @@ public final class LandUnit {
             }
             ExaminedFile examined = early.containsKey(file.file())
                     ? early.get(file.file())
-                    : examining.examine(claim, contract, file, copied.single(), proofs);
+                    : examining.examine(claim, contract, file, copied.single(), proofs, neighbours);
             files.add(examined);
             if (examined.failure().isEmpty()) {
                 known.goesOn(file);

@@ -99,9 +99,11 @@ final class StoreWhileProving implements AutoCloseable {
         }
         Map<FileRef, CopiedFile> copies =
                 copied.files().stream().collect(Collectors.toMap(CopiedFile::file, file -> file));
+        Neighbours neighbours = new Neighbours(hdfs, contract, copied.files());
         store(files, file -> {
             CopiedFile again = inspectAgain(Objects.requireNonNull(copies.get(file)));
-            return Optional.of(unplaced(examining.examine(claim, contract, again, Optional.empty(), OpenProofs.NONE)));
+            return Optional.of(
+                    unplaced(examining.examine(claim, contract, again, Optional.empty(), OpenProofs.NONE, neighbours)));
         });
         inParallel(copied.files().stream()
                 .filter(file -> proofs.of(file.file()).isPresent())
