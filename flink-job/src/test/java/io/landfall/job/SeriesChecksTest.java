@@ -64,13 +64,15 @@ class SeriesChecksTest {
                             dataset,
                             dataset.endsWith("-old") ? "" : "{property: landfall.series, value: " + series + "}"));
         }
-        Files.writeString(
-                datasets.resolve("depots.odcs.yaml"),
-                CONTRACT.formatted(
-                        "depots",
-                        "{property: landfall.series, value: additions}, {property: landfall.reading, value: ask},"
-                                + " {property: landfall.filePattern, value: '**.csv'},"
-                                + " {property: landfall.senders, value: [{name: Hill}, {name: Lake}]}"));
+        for (String dataset : List.of("depots", "moving")) {
+            Files.writeString(
+                    datasets.resolve(dataset + ".odcs.yaml"),
+                    CONTRACT.formatted(
+                            dataset,
+                            "{property: landfall.series, value: additions}, {property: landfall.reading, value: ask},"
+                                    + " {property: landfall.filePattern, value: '**.csv'},"
+                                    + " {property: landfall.senders, value: [{name: Hill}, {name: Lake}]}"));
+        }
         job = RunningJob.direct(folder, datasets, Duration.ofMillis(200), 1 << 20);
     }
 
@@ -168,6 +170,24 @@ class SeriesChecksTest {
 
         assertThat(answer(doubtful, "sender:Lake").sender()).contains("Lake");
         assertThat(rows("depots")).isEqualTo(30);
+    }
+
+    @Test
+    void aSendersFolderMovesBelowThatOfAYear() throws Exception {
+        send("moving", "Hill/may.csv", days("2025-05", 5, ""));
+        Path dataset = job.inbox().resolve("moving");
+
+        Files.move(
+                dataset.resolve("Hill"),
+                Files.createDirectory(dataset.resolve("2025")).resolve("Hill"));
+        job.closed("moving", "2025/Hill/may.csv", 1);
+        job.drop("moving", "2025/Hill/may.csv", days("2025-05", 6, "").getBytes(StandardCharsets.UTF_8));
+        job.closed("moving", "2025/Hill/may.csv", 2);
+
+        assertThat(History.read(job.store(), "moving").state().counting())
+                .extracting(version ->
+                        version.sender() + " " + version.stored().file().generation())
+                .containsExactly("Hill 2");
     }
 
     private static List<String> days(LedgerEntry entry) throws Exception {
