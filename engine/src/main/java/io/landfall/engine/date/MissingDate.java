@@ -31,7 +31,10 @@ final class MissingDate {
     /** Those of the neighbours, in their order. */
     private final List<LocalDateTime> dates;
 
+    /** A sender with one dated file is taken to deliver as often as the others. */
     private final Period step;
+
+    private final boolean hasSequence;
     private final Map<LocalDateTime, Message> choices = new LinkedHashMap<>();
     private final List<LocalDateTime> likely = new ArrayList<>();
 
@@ -40,12 +43,19 @@ final class MissingDate {
         this.arrival = arrival;
         this.file = file;
         this.neighbours = arrival.neighbours();
-        this.dates = neighbours.stream()
+        this.dates = dates(neighbours);
+        List<LocalDateTime> sequence =
+                dates.size() > 1 ? dates : dates(arrival.dataset().get());
+        this.hasSequence = !dates.isEmpty() && sequence.size() > 1;
+        this.step = step(sequence);
+    }
+
+    private static List<LocalDateTime> dates(List<DatedFile> files) {
+        return files.stream()
                 .flatMap(other -> other.date.stream())
                 .distinct()
                 .sorted()
                 .toList();
-        this.step = step(dates);
     }
 
     LocalDateTime settle(Decisions decisions) throws UnreadableFileException {
@@ -118,7 +128,7 @@ final class MissingDate {
 
     /** The only gap among the neighbours, and the dates after and before them. */
     private void offerSequence(boolean mayRecommend) {
-        if (dates.size() < 2) {
+        if (!hasSequence) {
             return;
         }
         boolean isLatest = Vocabulary.occursIn(Meaning.LATEST, file.name());
@@ -135,8 +145,7 @@ final class MissingDate {
     }
 
     private boolean fitsSequence(LocalDateTime date) {
-        return dates.size() > 1
-                && (gap().equals(Optional.of(date)) || date.equals(moved(dates.get(dates.size() - 1), 1)));
+        return hasSequence && (gap().equals(Optional.of(date)) || date.equals(moved(dates.get(dates.size() - 1), 1)));
     }
 
     private Optional<LocalDateTime> gap() {

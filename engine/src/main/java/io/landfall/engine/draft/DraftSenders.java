@@ -39,7 +39,7 @@ final class DraftSenders {
     private static final int MAX_SENDERS = 100;
     private static final double MAX_AGREEMENT = 0.3;
 
-    /** Fewer folders that each have one file with the same items may be revisions. */
+    /** Fewer folders such as "batch 1" and "batch 2", each with one file of the same items, may be revisions. */
     private static final int MANY_FOLDERS = 5;
 
     private static final Pattern NAME =
@@ -63,10 +63,13 @@ final class DraftSenders {
                 .filter(column -> column.type() instanceof ColumnType.Text)
                 .filter(column -> !Vocabulary.occursIn(Meaning.PERIOD, column.source()))
                 .map(column -> byColumn(files, column));
+        // Shops may have the very same prices, and no total suffers if these are copies after all.
+        boolean mayRepeat = contract.overview().sums().isEmpty()
+                && contract.columns().stream().anyMatch(column -> Vocabulary.occursIn(Meaning.LEVEL, column.source()));
+        Stream<DraftSenders> byNames = Stream.of(byFileName(files), byFileName(files, DraftSenders::unnumbered));
         return Stream.concat(
-                        byFolders(files).stream().filter(senders -> senders.isEvident(true)),
-                        Stream.concat(Stream.of(byFileName(files)), byColumns)
-                                .filter(senders -> senders.isEvident(false)))
+                        byFolders(files).stream().filter(senders -> senders.isEvident(true, mayRepeat)),
+                        Stream.concat(byNames, byColumns).filter(senders -> senders.isEvident(false, mayRepeat)))
                 .findFirst()
                 .orElseGet(() -> new DraftSenders(files, Map.of(), name -> Map.of()));
     }
@@ -138,9 +141,14 @@ final class DraftSenders {
         return parts.subList(0, parts.size() - 1);
     }
 
-    /** A name that only adds words to another one, as that of a corrected copy does, is of the same sender. */
     private static DraftSenders byFileName(List<SeenFile> files) {
-        Map<String, List<SeenFile>> byWords = grouped(files, file -> Sender.comparable(String.join(" ", words(file))));
+        return byFileName(files, DraftSenders::words);
+    }
+
+    /** A name that only adds words to another one, as that of a corrected copy does, is of the same sender. */
+    private static DraftSenders byFileName(List<SeenFile> files, Function<SeenFile, List<String>> wordsOf) {
+        Map<String, List<SeenFile>> byWords =
+                grouped(files, file -> Sender.comparable(String.join(" ", wordsOf.apply(file))));
         for (String words : List.copyOf(byWords.keySet())) {
             Optional<String> shorter = byWords.keySet().stream()
                     .filter(other -> words.startsWith(other + " "))
@@ -153,10 +161,10 @@ final class DraftSenders {
         Map<String, List<SeenFile>> groups = new TreeMap<>();
         Map<String, Map<String, Object>> rules = new HashMap<>();
         if (byWords.size() > 1 && byWords.size() <= MAX_SENDERS) {
-            List<String> common = new ArrayList<>(words(files.get(0)));
-            byWords.values().forEach(group -> common.retainAll(words(group.get(0))));
+            List<String> common = new ArrayList<>(wordsOf.apply(files.get(0)));
+            byWords.values().forEach(group -> common.retainAll(wordsOf.apply(group.get(0))));
             for (List<SeenFile> group : byWords.values()) {
-                List<String> words = words(group.get(0));
+                List<String> words = wordsOf.apply(group.get(0));
                 String name =
                         words.stream().filter(word -> !common.contains(word)).collect(Collectors.joining(" "));
                 Optional<String> glob = glob(words, group, files);
@@ -174,6 +182,16 @@ final class DraftSenders {
                 .splitAsStream(FileKind.stem(file.sample().series()))
                 .filter(word -> !word.isEmpty())
                 .toList();
+    }
+
+    /** Without the last number, which may count the files or downloads. */
+    private static List<String> unnumbered(SeenFile file) {
+        List<String> words = new ArrayList<>(words(file));
+        words.stream()
+                .filter(word -> word.matches("\\d+"))
+                .reduce((earlier, later) -> later)
+                .ifPresent(number -> words.remove(words.lastIndexOf(number)));
+        return words;
     }
 
     /** A pattern of some words that takes exactly the files of a group. */
@@ -206,15 +224,24 @@ final class DraftSenders {
                 name -> new TreeMap<>(Map.of("column", column.name(), "equalTo", name)));
     }
 
+    /** The year of a folder says less than the rows or the title. */
+    private static Optional<LocalDate> date(SeenFile file) {
+        return file.sample()
+                .exactDate(false)
+                .or(() -> file.span().map(SeenFile.Span::last))
+                .or(() -> file.sample().exactDate(true))
+                .or(file::date);
+    }
+
     private static List<LocalDate> dates(Collection<SeenFile> group) {
         return group.stream()
-                .flatMap(file -> file.date().stream())
+                .flatMap(file -> date(file).stream())
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    private boolean isEvident(boolean areFolders) {
+    private boolean isEvident(boolean areFolders, boolean mayRepeat) {
         if (byName.size() < 2
                 || byName.size() > MAX_SENDERS
                 || !byName.keySet().stream().allMatch(NAME.asMatchPredicate())
@@ -228,6 +255,8 @@ final class DraftSenders {
         groups.sort(Comparator.comparingInt(group -> -dates(group).size()));
         List<SeenFile> longest = groups.get(0);
         List<List<SeenFile>> others = groups.subList(1, groups.size());
+        boolean areNamed =
+                byName.keySet().stream().map(Vocabulary::wordsOf).distinct().count() == groups.size();
         boolean areMany = areFolders && groups.size() >= MANY_FOLDERS;
         boolean goOn =
                 dates(groups.get(Math.max(1, (groups.size() - 1) * 3 / 4))).size() > 1;
@@ -236,7 +265,8 @@ final class DraftSenders {
                 .count();
         return (goOn || areFolders)
                 && (apart <= others.size() / 4 || (areMany && dates(longest).isEmpty()))
-                && others.stream().noneMatch(group -> repeats(group, longest, goOn || areMany));
+                && (mayRepeat
+                        || others.stream().noneMatch(group -> repeats(group, longest, goOn || areMany || areNamed)));
     }
 
     /** Files that are named by the periods of several years alternate, but their rows are never of the same month. */
@@ -274,7 +304,7 @@ final class DraftSenders {
     private static boolean repeats(List<SeenFile> group, List<SeenFile> others, boolean withFigures) {
         List<LocalDate> own = dates(group);
         SeenFile one = own.isEmpty() ? group.get(0) : nearest(group, own.get(own.size() / 2));
-        SeenFile other = one.date().map(day -> nearest(others, day)).orElse(others.get(0));
+        SeenFile other = date(one).map(day -> nearest(others, day)).orElse(others.get(0));
         SeenRows rows = one.rowsLike(other);
         SeenRows theirs = other.rowsLike(one);
         return (withFigures ? rows.equality(theirs) : rows.withoutNumbers().equality(theirs.withoutNumbers()))
@@ -284,7 +314,7 @@ final class DraftSenders {
     private static SeenFile nearest(List<SeenFile> group, LocalDate day) {
         return Collections.min(
                 group,
-                Comparator.comparingLong(file -> file.date()
+                Comparator.comparingLong(file -> date(file)
                         .map(date -> Math.abs(date.toEpochDay() - day.toEpochDay()))
                         .orElse(Long.MAX_VALUE)));
     }

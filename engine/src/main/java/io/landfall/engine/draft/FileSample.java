@@ -27,6 +27,7 @@ import java.io.InputStream;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class FileSample {
     private final List<Question> assumed = new ArrayList<>();
     private final List<DraftCompanion> companions;
     private final Optional<LocalDate> dateOfPath;
+    private final Map<Boolean, Optional<LocalDate>> exactDates = new HashMap<>();
     private final String series;
     private int levels;
 
@@ -351,6 +353,18 @@ final class FileSample {
     /** The date in its name, or else in those of its folders. */
     Optional<LocalDate> dateOfPath() {
         return dateOfPath;
+    }
+
+    /** The day or part of a year in its name or folders, or else, if {@code withTitle}, in its title. */
+    synchronized Optional<LocalDate> exactDate(boolean withTitle) {
+        return exactDates.computeIfAbsent(
+                withTitle,
+                any -> Stream.of(DateSource.FILE, DateSource.FOLDER, DateSource.TITLE)
+                        .filter(source -> withTitle || source != DateSource.TITLE)
+                        .flatMap(source -> date(source).filter(date -> !date.isBareYear()).stream())
+                        .flatMap(date -> date.value().stream())
+                        .map(LocalDateTime::toLocalDate)
+                        .findFirst());
     }
 
     /** Its path without periods, which the files of one series have in common. */

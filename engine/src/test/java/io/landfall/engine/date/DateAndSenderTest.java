@@ -134,6 +134,16 @@ class DateAndSenderTest {
     }
 
     @Test
+    void aSenderWithOneFileDeliversAsOftenAsTheOthers() throws IOException {
+        for (String path : List.of("Hill/2025-01.csv", "Lake/2025-01.csv", "Lake/2025-02.csv")) {
+            store(path, "");
+        }
+
+        assertThat(question("Hill/latest.csv", "").recommended().map(Choice::value))
+                .contains("2025-02-28T00:00");
+    }
+
+    @Test
     void aCopyIsRecommendedTheDateOfItsOriginal() throws IOException {
         store("2025-01.csv", "");
         store("2025-02.csv", "");

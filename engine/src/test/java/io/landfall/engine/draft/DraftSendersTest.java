@@ -53,6 +53,28 @@ class DraftSendersTest {
         assertThat(String.join(" ", draft().senders().names())).isEqualTo(senders);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Hill/%d-0%d.csv Lake/%d-0%d.csv, Amount, 1, 2",
+        "Hill/%d-0%d.csv Lake/%d-0%d.csv, Amount, 0, 0",
+        "Hill/%d-0%d.csv Lake/%d-0%d.csv, Price, 0, 2",
+        "%d/Hill-no-7%d.csv %d/Lake-no-7%d.csv, Amount, 1, 2"
+    })
+    void findsShopsWithTheSameGoods(String names, String figure, int difference, int senders) throws IOException {
+        List<String> shops = List.of(names.split(" ", -1));
+        for (int shop = 0; shop < 2; shop++) {
+            for (int month : List.of(5, 6)) {
+                int value = 10 * month + shop * difference;
+                String rows = "Item," + figure + "\ntea," + value + "\nrice," + 3 * value + "\n";
+                files.add(Reading.file(
+                        shops.get(shop).formatted(2025, month),
+                        Reading.utf8("Goods for 2025-0" + month + "\n\n" + rows)));
+            }
+        }
+
+        assertThat(draft().senders().names()).hasSize(senders);
+    }
+
     @Test
     void findsThirtyFoldersDespiteALatecomerAndAStrayFile() throws IOException {
         IntStream.range(0, 30).forEach(inn -> add("Inn " + inn + "/sales.csv", inn == 7 ? "2025-08" : "2025-05"));
@@ -74,6 +96,7 @@ class DraftSendersTest {
     @ParameterizedTest
     @CsvSource({
         "2020 2021 2022 newest, FILE",
+        "2025-01 2025-02 newest, FILE",
         "20190126 20190127 20190128 20190129 20190130 20190131 20190132 20190133, MODIFIED"
     })
     void oneOddNameLeavesTheOthersTheirDates(String names, DateSource place) throws IOException {
