@@ -176,8 +176,8 @@ final class Displacement {
                 Version other = pending.get(shared.other());
                 losses.add(
                         winsRow(version, other)
-                                ? new Loss(version, other, shared.theirs())
-                                : new Loss(other, version, shared.mine()));
+                                ? byRow(pending, version, other, shared.theirs())
+                                : byRow(pending, other, version, shared.mine()));
             }
         }
         for (Version other : neighbours(pending, version)) {
@@ -191,6 +191,15 @@ final class Displacement {
         }
         losses.removeIf(loss -> loss.rows().isEmpty());
         return losses;
+    }
+
+    /** Rows that a person has let count stay, although 1.3 finds pairs that the answer did not show. */
+    private Loss byRow(Pending pending, Version winner, Version loser, RowSet paired) throws IOException {
+        if (!rules.key().isEmpty() || !Links.leaveRows(winner, loser, paired.size())) {
+            return new Loss(winner, loser, paired);
+        }
+        RowSet equal = rows.compare(loser, winner, VersionRows.By.VALUES).mine();
+        return new Loss(winner, loser, equal.plus(paired.intersect(pending.ended(loser.id()))));
     }
 
     /** Whether the contract decides between the equal keys of two versions. */

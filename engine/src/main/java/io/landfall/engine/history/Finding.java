@@ -13,6 +13,7 @@ import io.landfall.contract.message.Message;
  * @param weight what follows for a version that arrives; one that counts already is amber at most
  * @param recommended {@code KEEP} stands for {@code STORE}, with the offer to keep corrections
  * @param recommendsNone whether that answer is only the likeliest, and not safe to take without a person
+ * @param revises whether it is about rows with the same identity and other values
  */
 record Finding(
         Doubt.Topic topic,
@@ -21,7 +22,8 @@ record Finding(
         DoubtPolicy.Effect weight,
         Doubt.Answer recommended,
         Message text,
-        boolean recommendsNone) {
+        boolean recommendsNone,
+        boolean revises) {
 
     Finding(
             Doubt.Topic topic,
@@ -30,7 +32,7 @@ record Finding(
             DoubtPolicy.Effect weight,
             Doubt.Answer recommended,
             Message text) {
-        this(topic, other, rows, weight, recommended, text, false);
+        this(topic, other, rows, weight, recommended, text, false, false);
     }
 
     static Finding of(
@@ -58,6 +60,19 @@ record Finding(
         return of(Doubt.Topic.UNCOMPARED, damaged, 0, DoubtPolicy.Effect.AMBER, Doubt.Answer.STORE);
     }
 
+    /** A lasting answer about repeated rows does not hold for it. */
+    static Finding hiddenEdit(Version other, long rows, DoubtPolicy.Effect weight) {
+        Message text =
+                Message.of("doubt.edits-updated").with("file", named(other)).with("rows", rows);
+        return new Finding(Doubt.Topic.OVERLAP, other, rows, weight, Doubt.Answer.UPDATE, text);
+    }
+
+    Finding contradictingKey() {
+        Message reason =
+                Message.of("doubt.other-texts").with("file", named(other)).with("rows", rows);
+        return new Finding(topic, other, rows, weight, Doubt.Answer.ADD, reason);
+    }
+
     /** Adds which of the two files is the corrected one, if their names show it. */
     Finding withRevision(Rules rules, Version version) {
         boolean isCopy = rules.corrects(version, other, rows);
@@ -67,12 +82,20 @@ record Finding(
         Message both = isCopy
                 ? Message.of("doubt.corrects").with("reason", text)
                 : Message.of("doubt.corrected").with("reason", text);
-        return new Finding(topic, other, rows, weight, recommended, both, recommendsNone);
+        return new Finding(topic, other, rows, weight, recommended, both, recommendsNone, revises);
     }
 
     /** With it, the whole question has no recommendation. */
     Finding withoutRecommendation() {
-        return new Finding(topic, other, rows, weight, recommended, text, true);
+        return new Finding(topic, other, rows, weight, recommended, text, true, revises);
+    }
+
+    /** About pairs of which only so many are equal. */
+    Finding revising(long equal) {
+        Message reason = 2 * equal < rows
+                ? Message.of("doubt.revises").with("file", named(other)).with("rows", rows - equal)
+                : Message.of("doubt.repeats").with("file", named(other)).with("rows", equal);
+        return new Finding(topic, other, rows, weight, recommended, reason, recommendsNone, true);
     }
 
     /** Whether its answer drops most rows of the other version. */
@@ -98,8 +121,17 @@ record Finding(
                 || topic == Doubt.Topic.CORRECTED;
     }
 
-    /** A lasting answer neither ends a file for a few repeated rows, nor doubles the changed items of a snapshot. */
+    /**
+     * A lasting answer neither ends a file for a few repeated rows, nor doubles the changed items of a snapshot. Other figures without
+     * any date may be those of another month, so it ends them only as recommended.
+     */
     boolean allowsUnasked(Doubt.Answer answer) {
+        if (revises
+                && Rules.isUndated(other)
+                && answer != Doubt.Answer.ADD
+                && (recommendsNone || answer != recommended)) {
+            return false;
+        }
         return answer == Doubt.Answer.REPLACE
                 ? topic != Doubt.Topic.REPEATS || 2 * rows >= other.stored().rows()
                 : answer != Doubt.Answer.UPDATE || !excludesUpdate();

@@ -60,6 +60,14 @@ final class Links {
         return from(version, other).anyMatch(link -> link.answer() == Doubt.Answer.STORE && link.rows() >= rows);
     }
 
+    /** Whether two versions have more pairs than their update was about, and a person has let further rows of them count. */
+    static boolean leaveRows(Version one, Version other, long pairs) {
+        return between(one, other)
+                        .filter(link -> link.answer() == Doubt.Answer.UPDATE && link.rows() < pairs)
+                        .isPresent()
+                && (accepts(one, other, 1) || accepts(other, one, 1));
+    }
+
     /** Takes back what a person has accepted about another version, so that it is asked again. */
     static Version withoutAcceptance(Version version, Version other) {
         List<Decision.Link> links = new ArrayList<>(version.decision().links());

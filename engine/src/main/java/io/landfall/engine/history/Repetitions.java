@@ -33,11 +33,13 @@ final class Repetitions {
     private final Rules rules;
     private final VersionRows rows;
     private final UnpairedRows unpaired;
+    private final Identities identities;
 
     Repetitions(Rules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
         this.unpaired = new UnpairedRows(rules, rows);
+        this.identities = new Identities(rules, rows);
     }
 
     /**
@@ -55,6 +57,7 @@ final class Repetitions {
                         || (!rules.hasSeries() && isNews.test(other)))
                 .filter(other -> !id.equals(version.id())
                         && !rules.areTwoForms(version, other)
+                        && (!rules.hasReadings() || mayBeOneRecording(version, other))
                         && (!rules.is(SeriesRules.Kind.SNAPSHOTS)
                                 || rules.day(version).equals(rules.day(other))));
         List<Shared> byKey =
@@ -68,23 +71,91 @@ final class Repetitions {
             Version other = pending.get(shared.other());
             boolean isOwn = version.sender().isEmpty() || version.sender().equals(other.sender());
             boolean resembles = isMost(isOneFile && isOwn ? shared.mine() : shared.equal(), version, other);
-            judge(pending, version, shared, resembles && isNews.test(other))
-                    .ifPresent(finding -> found.put(other.id(), finding));
+            Optional<Finding> finding = judge(pending, version, shared, resembles && isNews.test(other));
+            if (finding.isPresent()) {
+                found.put(other.id(), weighKey(version, shared, finding.get()).withRevision(rules, version));
+            }
         }
         if (rules.key().isEmpty() || rules.keyIsPerSender() || (!rules.hasSeries() && byKey.isEmpty())) {
             for (Shared shared : rows.find(version, By.VALUES, others, Integer.MAX_VALUE)) {
-                Version other = pending.get(shared.other());
-                boolean isMost = isMost(shared.mine(), version, other);
-                if ((isMost || (shared.dated() && !Rules.areOfTwoSenders(version, other)))
-                        && !isOtherPeriod(version, other, shared)) {
-                    judge(pending, version, shared, isMost && isNews.test(other))
-                            .ifPresent(finding -> found.putIfAbsent(other.id(), finding));
-                }
+                byValues(pending, version, shared, isNews)
+                        .ifPresent(finding -> found.putIfAbsent(shared.other(), finding));
             }
         }
-        beyondUpdates(pending, version)
+        byIdentities(pending, version, others)
+                .forEach(finding -> found.put(finding.other().id(), finding));
+        beyondUpdates(pending, version, isNews)
                 .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
         return List.copyOf(found.values());
+    }
+
+    private static boolean mayBeOneRecording(Version version, Version other) {
+        return !Rules.areOfTwoSenders(version, other)
+                && version.facts().span().isPresent()
+                && other.facts().span().isPresent();
+    }
+
+    /** Keys that the rows contradict identify nothing. Both files count if neither their rows nor their names are alike. */
+    private Finding weighKey(Version version, Shared shared, Finding finding) throws IOException {
+        Version other = finding.other();
+        if (finding.recommended() == Answer.ADD
+                || identities.areNamedAsRevision(version, other, finding.rows())
+                || !identities.contradictKey(version, other, shared)) {
+            return finding;
+        }
+        boolean isOwn = shared.equal().isEmpty()
+                && (Rules.areOfTwoSenders(version, other) || !Identities.haveOneSource(version, other))
+                && !identities.areAlike(version, other);
+        Finding both = finding.contradictingKey();
+        return isOwn ? both : both.withoutRecommendation();
+    }
+
+    private Optional<Finding> byValues(Pending pending, Version version, Shared shared, Predicate<Version> isNews)
+            throws IOException {
+        Version other = pending.get(shared.other());
+        long count = shared.mine().size();
+        boolean isMost = isMost(shared.mine(), version, other);
+        // Readings of two rigs are equal at times, such as when both are off.
+        long possible = rules.hasReadings() ? identities.possiblePairs(version, other) : count;
+        boolean repeats = rules.hasReadings()
+                ? shared.dated() && 2 * count > possible
+                : isMost || (shared.dated() && !Rules.areOfTwoSenders(version, other));
+        if (!repeats || isOtherPeriod(version, other, shared)) {
+            return Optional.empty();
+        }
+        boolean isUnclear = Succession.isClearlyFewer(count, possible)
+                || (count < Math.min(version.stored().rows(), other.stored().rows())
+                        && identities.mayBeOfTwoPeriods(version, other));
+        return judge(pending, version, shared, isMost && isNews.test(other))
+                .map(finding -> finding.withRevision(rules, version))
+                .map(finding -> isUnclear && !identities.areNamedAsRevision(version, other, count)
+                        ? finding.withoutRecommendation()
+                        : finding);
+    }
+
+    /** A copy whose name shows its original is about no further file with the same items. One answer would end them all. */
+    private List<Finding> byIdentities(Pending pending, Version version, Function<String, Optional<Version>> others)
+            throws IOException {
+        List<Finding> named = new ArrayList<>();
+        List<Finding> all = new ArrayList<>();
+        for (Shared shared : identities.revised(pending, version, others)) {
+            Version other = pending.get(shared.other());
+            long pairs = shared.mine().size();
+            long equal = shared.equal().size();
+            boolean isClear = identities.areNamedAsRevision(version, other, pairs)
+                    || (2 * equal >= pairs && !identities.mayBeOfTwoPeriods(version, other));
+            judge(pending, version, shared, false)
+                    .map(finding -> finding.revising(equal).withRevision(rules, version))
+                    .ifPresent(finding -> {
+                        all.add(isClear ? finding : finding.withoutRecommendation());
+                        if (isClear) {
+                            named.add(finding);
+                        }
+                    });
+        }
+        return named.stream().anyMatch(finding -> identities.corrects(version, finding.other(), finding.rows()))
+                ? named
+                : all;
     }
 
     /** Months are often alike, so only a file with all rows of the other is suspect. A time of modification states no period. */
@@ -100,22 +171,52 @@ final class Repetitions {
                 == Math.max(version.stored().rows(), other.stored().rows());
     }
 
-    /** Without a key, what an answer "update" did not concern: further rows with other figures, and rows without a pair. */
-    private List<Finding> beyondUpdates(Pending pending, Version version) throws IOException {
-        if (!rules.key().isEmpty()
-                || (version.decision().links().isEmpty()
-                        && !pending.mayBeLinked(version.decision().line()))) {
+    /** What an answer "update" did not concern: edits of updated rows, and without a key further pairs, and rows without a pair. */
+    private List<Finding> beyondUpdates(Pending pending, Version version, Predicate<Version> isNews)
+            throws IOException {
+        if (version.decision().links().isEmpty()
+                && !pending.mayBeLinked(version.decision().line())) {
             return List.of();
         }
         List<Finding> found = new ArrayList<>();
         for (Version other : pending.all(each -> each.status() == Status.ACCEPTED && isUpdated(version, each))) {
-            judge(pending, version, rows.compare(version, other, rules.updates()), false)
-                    .ifPresent(found::add);
+            if (rules.key().isEmpty()) {
+                Shared shared = rows.compare(version, other, rules.updates());
+                if (isNews.test(other)
+                        || !Links.leaveRows(version, other, shared.mine().size())) {
+                    judge(pending, version, shared, false)
+                            .ifPresent(finding -> found.add(finding.withRevision(rules, version)));
+                }
+            }
+            if (isNews.test(other)) {
+                hiddenEdit(pending, version, other).ifPresent(found::add);
+            }
             if (unpaired.areOpen(pending, version, other)) {
                 found.add(Finding.of(Topic.OVERLAP, other, 0, rules.policy().ofConflict(), Answer.UPDATE));
             }
         }
         return found;
+    }
+
+    /** An edit of rows that another version has updated would not count. Letting it win is safe unless that undoes other updates. */
+    private Optional<Finding> hiddenEdit(Pending pending, Version edit, Version other) throws IOException {
+        Optional<Version> before = pending.at(edit.path()).stream()
+                .filter(old -> old.decision().successor().equals(edit.id())
+                        && old.decision().line().equals(edit.decision().line()))
+                .max(Version.BY_TURN);
+        if (before.isEmpty() || !rules.is(SeriesRules.Kind.ADDITIONS) || !Links.outranks(other, edit)) {
+            return Optional.empty();
+        }
+        Shared shared = rows.compare(edit, other, rules.updates());
+        RowSet differing = shared.mine().minus(shared.equal());
+        long edited = differing
+                .minus(rows.compare(edit, before.get(), By.VALUES).mine())
+                .size();
+        boolean isSafe = edited == differing.size()
+                && !rules.corrects(other, edit, shared.mine().size());
+        return Optional.of(Finding.hiddenEdit(other, edited, rules.policy().ofConflict()))
+                .filter(any -> edited > 0)
+                .map(finding -> isSafe ? finding : finding.withoutRecommendation());
     }
 
     private static long withMostKeys(Pending pending, Version version, List<Shared> others) {
@@ -174,14 +275,13 @@ final class Repetitions {
                         >= Math.max(version.stored().rows(), other.stored().rows());
         return isDoubled || wasNoticed || (isUpdated(version, other) && !rules.displacesByTime())
                 ? Optional.of(Finding.of(
-                                Topic.REPEATS,
-                                other,
-                                count,
-                                wasNoticed
-                                        ? rules.policy().ofResemblance()
-                                        : rules.policy().ofConflict(),
-                                recommend(pending, version, other, shared))
-                        .withRevision(rules, version))
+                        Topic.REPEATS,
+                        other,
+                        count,
+                        wasNoticed
+                                ? rules.policy().ofResemblance()
+                                : rules.policy().ofConflict(),
+                        recommend(pending, version, other, shared)))
                 : Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package io.landfall.engine.history;
 
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.engine.date.FileDates;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import java.text.Normalizer;
@@ -29,6 +30,7 @@ record Revision(List<String> stem, int marks, int number, int copy) {
     private static final Pattern EXTENSIONS = Pattern.compile("(\\.[a-zA-Z]{2,7})(\\.gz|\\.zip)?$");
     private static final Pattern TOKEN = Pattern.compile("\\(\\d{1,2}\\)|\\d+|\\p{Lu}?\\p{Ll}+|\\p{L}+");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,2}");
+    private static final Pattern LONG_NUMBER = Pattern.compile("\\d{4,}");
 
     /** Whether the names show that one version is a corrected copy of another. It is a hint for files that share rows. */
     static boolean corrects(Version one, Version other) {
@@ -50,6 +52,20 @@ record Revision(List<String> stem, int marks, int number, int copy) {
                 && (isOlder
                         ? hasStem && hasDate
                         : hasStem || (hasDate && date(one).isPresent()));
+    }
+
+    /** The words and numbers with which a path names dates, months and years. */
+    static List<String> periods(String path) {
+        List<String> periods = new ArrayList<>(of(path).stem);
+        of(FileDates.withoutPeriods(path)).stem.forEach(periods::remove);
+        return periods;
+    }
+
+    /** What the exports of one source have in common: their path without periods and long numbers. Short ones may name senders. */
+    static List<String> source(String path) {
+        return of(FileDates.withoutPeriods(path)).stem.stream()
+                .filter(token -> !LONG_NUMBER.matcher(token).matches())
+                .toList();
     }
 
     private static Optional<LocalDateTime> date(Version version) {

@@ -2,11 +2,14 @@ package io.landfall.engine.history;
 
 import io.landfall.contract.current.FileOrder;
 import io.landfall.contract.dataset.ArrivalRules;
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
+import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesRules.KeyScope;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
@@ -17,6 +20,7 @@ import io.landfall.contract.sender.Senders;
 import io.landfall.engine.cell.CorrectedRow;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +32,7 @@ public final class Rules {
     private final List<String> key;
     private final ZoneId zone;
     private final Optional<String> time;
+    private final Optional<Recording> recording;
     private final Comparator<Version> order;
 
     public Rules(DatasetContract contract) {
@@ -39,6 +44,7 @@ public final class Rules {
         TotalRules totals = TotalRules.of(contract);
         this.zone = totals.zone();
         this.time = totals.time();
+        this.recording = Recording.of(contract).filter(any -> hasSeries() && key.isEmpty());
         this.order = (hasSeries()
                         ? Comparator.comparing(this::asOf)
                                 .thenComparing(Version::modified)
@@ -147,8 +153,47 @@ public final class Rules {
         return !file.wasCollected()
                 && !file.dataset().equals(Layout.PROBE)
                 && (hasSeries()
-                        ? !key.isEmpty() || Recording.of(contract).isEmpty()
+                        ? recording
+                                .filter(runs -> runs.time() instanceof TimeBase.Elapsed)
+                                .isEmpty()
                         : skipsCopies() || hasDeliveries());
+    }
+
+    /** Whether rows are readings without a key. Two rigs may record at the same time, so only time and values identify one. */
+    boolean hasReadings() {
+        return recording.isPresent();
+    }
+
+    /** Whether rows have a text that may confirm or contradict their key. */
+    boolean hasTextBesidesKey() {
+        return contract.columns().stream()
+                .anyMatch(column -> column.type() instanceof ColumnType.Text
+                        && !column.isComputed()
+                        && !key.contains(column.name())
+                        && !contract.senders().columns().contains(column.name()));
+    }
+
+    /** Whether the series dates two versions only by their times of modification. */
+    public boolean areUndated(Version one, Version other) {
+        return hasSeries() && isUndated(one) && isUndated(other);
+    }
+
+    static boolean isUndated(Version version) {
+        return version.facts().span().isEmpty() && version.facts().date().isEmpty();
+    }
+
+    /** The time at which one version ends and the other begins, if both have other times as well. */
+    public static Optional<LocalDateTime> meeting(Version one, Version other) {
+        return one.facts()
+                .span()
+                .flatMap(mine -> other.facts()
+                        .span()
+                        .filter(theirs -> !mine.covers(theirs) && !theirs.covers(mine))
+                        .map(theirs -> mine.first().isBefore(theirs.first())
+                                ? new Span(theirs.first(), mine.last())
+                                : new Span(mine.first(), theirs.last()))
+                        .filter(shared -> shared.first().equals(shared.last()))
+                        .map(Span::first));
     }
 
     boolean firstKeyCounts() {

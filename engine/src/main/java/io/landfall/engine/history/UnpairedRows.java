@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Without a key, an update can't recognise a row whose date or text was corrected. Such a row may count twice wherever both versions
- * are left with rows without a pair in the time that they share.
+ * Without a key, an update can't recognise every corrected row, such as one with another date. Such a row may count twice wherever
+ * both versions are left with rows without a pair in the time that they share.
  */
 final class UnpairedRows {
     private final Rules rules;
@@ -29,6 +29,9 @@ final class UnpairedRows {
             return 0;
         }
         VersionRows.Shared pairs = rows.compare(version, other, rules.updates());
+        if (Links.leaveRows(version, other, pairs.mine().size())) {
+            pairs = rows.compare(version, other, VersionRows.By.VALUES);
+        }
         return Math.min(left(pending, version, pairs.mine(), other), left(pending, other, pairs.theirs(), version));
     }
 

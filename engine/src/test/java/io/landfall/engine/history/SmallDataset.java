@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Adoption;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
@@ -131,6 +132,22 @@ final class SmallDataset {
 
     void upgrade() throws Exception {
         commit(new Step.Recompare(Map.of()), Change.Kind.ADOPTION);
+    }
+
+    /** Stores an answer as an earlier release gave it, and ends no row. */
+    void link(String id, String other, Doubt.Answer answer, long rows) {
+        Version old = state.version(id).orElseThrow();
+        state.apply(new Change(
+                state.number() + 1,
+                new Change.Cause(Change.Kind.ANSWER, "", clock, "", Message.NONE, 0),
+                rules.contract().sha256(),
+                List.of(),
+                List.of(Links.add(old, state.version(other).orElseThrow(), answer, rows)),
+                List.of(old),
+                List.of(),
+                List.of(),
+                Effect.NONE,
+                Optional.empty()));
     }
 
     void reprocess(String id, String sender) throws Exception {

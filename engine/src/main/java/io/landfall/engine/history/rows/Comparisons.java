@@ -1,8 +1,10 @@
 package io.landfall.engine.history.rows;
 
 import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Shared;
 import io.landfall.engine.history.rows.HashJoin.Paired;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -132,35 +135,78 @@ final class Comparisons {
 
     private List<Shared> byLabels(Version version, List<Version> others) throws IOException {
         List<Shared> all = new ArrayList<>(of(version, others, By.VALUES));
-        boolean identify = join.repeated(labels(version), true).rows().isEmpty();
-        for (int i = 0; identify && i < others.size(); i++) {
-            if ((shape.labelsIdentify()
-                            || shareTime(version.facts(), others.get(i).facts()))
-                    && join.repeated(labels(others.get(i)), true).rows().isEmpty()) {
-                Paired paired = join.pair(labels(version), labels(others.get(i)), true);
-                RowSet mine = paired.mine().rows();
+        for (int i = 0; i < others.size(); i++) {
+            Version other = others.get(i);
+            if (labelsIdentify(version, other)) {
+                Shared shared = further(version, other, all.get(i), block -> shape.hashes(block, By.LABELS));
                 all.set(
                         i,
-                        new Shared(
-                                others.get(i).id(),
-                                mine,
-                                paired.theirs().rows(),
-                                all.get(i).equal(),
-                                shape.pairsShareTime(By.LABELS)
-                                        && !mine.intersect(dated(version)).isEmpty()));
+                        mayHaveOtherTexts(version, other, shared)
+                                ? further(version, other, shared, shape::timeAndFigures)
+                                : shared);
             }
         }
         return all;
     }
 
-    private static boolean shareTime(Version.Facts one, Version.Facts other) {
-        return one.span()
-                .flatMap(span -> other.span().map(span::overlaps))
-                .orElse(one.date().isPresent() && one.date().equals(other.date()));
+    /** Adds the pairs among the rows that have none yet. */
+    private Shared further(Version version, Version other, Shared known, Function<Block, RowHashes> hashes)
+            throws IOException {
+        if (known.mine().size()
+                == Math.min(version.stored().rows(), other.stored().rows())) {
+            return known;
+        }
+        Paired paired = join.pairEvenly(
+                side(version, RowSet.ALL.minus(known.mine()), hashes),
+                side(other, RowSet.ALL.minus(known.theirs()), hashes));
+        RowSet mine = known.mine().plus(paired.mine().rows());
+        return new Shared(
+                other.id(),
+                mine,
+                known.theirs().plus(paired.theirs().rows()),
+                known.equal(),
+                !mine.isEmpty()
+                        && shape.pairsShareTime(By.LABELS)
+                        && !mine.intersect(dated(version)).isEmpty());
     }
 
-    private Side labels(Version version) {
-        return side(version, RowSet.ALL, block -> shape.hashes(block, By.LABELS));
+    /** Labels that a version has several times may stand for other rows: of another month, or on either side of a cut within a day. */
+    private boolean labelsIdentify(Version one, Version other) throws IOException {
+        if (!shape.labelsIdentify() && !shareTime(one, other)) {
+            return false;
+        }
+        boolean mayRepeat = shape.hasLabels()
+                && (one.facts().span().equals(other.facts().span())
+                        || (shape.labelsIdentify() && Rules.meeting(one, other).isEmpty()));
+        return mayRepeat || (hasDistinctLabels(one) && hasDistinctLabels(other));
+    }
+
+    private boolean shareTime(Version one, Version other) {
+        return one.facts()
+                .span()
+                .flatMap(span -> other.facts().span().map(span::overlaps))
+                .orElse(one.facts().date().equals(other.facts().date())
+                        && (one.facts().date().isPresent() || shape.rules().areUndated(one, other)));
+    }
+
+    private boolean hasDistinctLabels(Version version) throws IOException {
+        return join.repeated(side(version, RowSet.ALL, block -> shape.hashes(block, By.LABELS)), true)
+                .rows()
+                .isEmpty();
+    }
+
+    /** Two sales of a day may have the same price, so both versions must be exports of mostly the same rows. */
+    private boolean mayHaveOtherTexts(Version version, Version other, Shared shared) throws IOException {
+        Optional<Span> mine = version.facts().span();
+        Optional<Span> theirs = other.facts().span();
+        long pairs = shared.mine().size();
+        return shape.hasTimeAndFigures()
+                && shape.rules().key().isEmpty()
+                && pairs > 1
+                && mine.isPresent()
+                && theirs.isPresent()
+                && 2 * pairs > within(version, Bounds.of(theirs.get())).size()
+                && 2 * pairs > within(other, Bounds.of(mine.get())).size();
     }
 
     /** Only rows that share their key can be equal. */
@@ -212,7 +258,7 @@ final class Comparisons {
     }
 
     /** Those of the others of whose first or last rows a version has any. It reads the version only once. */
-    List<Version> sharingSamples(Version version, List<Version> others) throws IOException {
+    List<Version> sharingSamples(Version version, List<Version> others, By by) throws IOException {
         Side samples = new Side(2L * SAMPLED_ROWS * others.size(), consumer -> {
             for (int i = 0; i < others.size(); i++) {
                 long index = i;
@@ -223,7 +269,7 @@ final class Comparisons {
                     Block ends = block.where(row -> first + row < SAMPLED_ROWS || first + row >= tail);
                     if (ends.size() > 0) {
                         consumer.accept(
-                                shape.hashes(ends, By.VALUES),
+                                shape.hashes(ends, by),
                                 LongStream.generate(() -> index)
                                         .limit(ends.size())
                                         .toArray());
@@ -232,7 +278,7 @@ final class Comparisons {
             }
         });
         return join
-                .pair(samples, side(version, RowSet.ALL, block -> shape.hashes(block, By.VALUES)), false)
+                .pair(samples, side(version, RowSet.ALL, block -> shape.hashes(block, by)), false)
                 .mine()
                 .bits()
                 .stream()

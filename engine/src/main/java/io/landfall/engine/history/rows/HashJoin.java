@@ -3,6 +3,7 @@ package io.landfall.engine.history.rows;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 
@@ -10,6 +11,8 @@ import java.util.stream.LongStream;
 final class HashJoin {
     private static final int BYTES_PER_ROW = 33;
     private static final int END = -1;
+    /** Stands for a difference of 0 between two counts, since 0 is a free slot. */
+    private static final int EVEN = Integer.MIN_VALUE;
 
     private final long rowsPerPass;
 
@@ -65,6 +68,40 @@ final class HashJoin {
             }
         }
         return all;
+    }
+
+    /** Pairs the rows of each hash that both sides have equally often. For other hashes, nothing shows which rows belong together. */
+    Paired pairEvenly(Side mine, Side other) throws IOException {
+        Paired paired = new Paired(new Positions(), new Positions());
+        int passes = passes(mine);
+        for (int pass = 0; pass < passes; pass++) {
+            HashTable surplus = new HashTable(mine.rows() / passes);
+            scan(mine, pass, passes, (high, low, position) -> {
+                int slot = surplus.slot(high, low);
+                surplus.put(slot, high, low, (surplus.get(slot) == 0 ? EVEN : surplus.get(slot)) + 1);
+            });
+            AtomicBoolean isAny = new AtomicBoolean();
+            scan(other, pass, passes, (high, low, position) -> {
+                int slot = surplus.slot(high, low);
+                if (surplus.get(slot) != 0) {
+                    surplus.set(slot, surplus.get(slot) - 1);
+                    isAny.setPlain(true);
+                }
+            });
+            if (isAny.getPlain()) {
+                scan(mine, pass, passes, even(surplus, paired.mine()));
+                scan(other, pass, passes, even(surplus, paired.theirs()));
+            }
+        }
+        return paired;
+    }
+
+    private static Taker even(HashTable surplus, Positions found) {
+        return (high, low, position) -> {
+            if (surplus.get(surplus.slot(high, low)) == EVEN) {
+                found.add(position);
+            }
+        };
     }
 
     /** All positions of each hash but the smallest, or but the largest. */

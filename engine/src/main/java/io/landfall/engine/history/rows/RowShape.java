@@ -91,9 +91,30 @@ public final class RowShape {
 
     /** What a row is about: its values without the figures, and without the time of a snapshot. */
     private RowHashes labels(Block block) {
-        return contract.sql().isPresent() && !block.names().containsAll(labels)
+        return partly(block, labels);
+    }
+
+    boolean hasLabels() {
+        return !labels.isEmpty();
+    }
+
+    /** Whether {@link #timeAndFigures} can recognise a row whose texts have changed. */
+    boolean hasTimeAndFigures() {
+        return pairsShareTime(By.LABELS) && labels.size() > 1 && labels.size() < compared.size();
+    }
+
+    RowHashes timeAndFigures(Block block) {
+        return partly(
+                block,
+                compared.stream()
+                        .filter(name -> !labels.contains(name) || time.equals(Optional.of(name)))
+                        .toList());
+    }
+
+    private RowHashes partly(Block block, List<String> columns) {
+        return contract.sql().isPresent() && !block.names().containsAll(columns)
                 ? hashes(block, By.VALUES)
-                : hashes(block, labels);
+                : hashes(block, columns);
     }
 
     boolean hasTime() {

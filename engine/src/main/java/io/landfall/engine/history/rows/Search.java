@@ -114,8 +114,8 @@ final class Search {
         }
         List<Version> open = all.of(version, others);
         open.sort(Listed.LATEST_FIRST);
-        if (by == By.VALUES) {
-            sample(version, open);
+        if (by != By.KEY) {
+            sample(version, open, by);
         }
         found = new ArrayList<>();
         for (int from = 0; from < open.size() && found.size() < limit; ) {
@@ -148,11 +148,11 @@ final class Search {
         return all.stream().filter(shared -> !shared.mine().isEmpty()).toList();
     }
 
-    private void sample(Version version, List<Version> others) throws IOException {
+    private void sample(Version version, List<Version> others, By by) throws IOException {
         if (shape.rules().key().isEmpty() && maySample(version)) {
             List<Version> large =
                     new ArrayList<>(others.stream().filter(Search::maySample).toList());
-            large.removeAll(comparisons.sharingSamples(version, large));
+            large.removeAll(comparisons.sharingSamples(version, large, by));
             remarks.checkRead(version, large);
             if (others.removeAll(large)) {
                 remarks.sampled(version);

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -143,10 +144,13 @@ class RandomRowsTest {
     private Shared shared(Version version, Version other, By by) {
         Function<Row, String> text = by == By.KEY ? Row::id : Row::line;
         if (by == By.LABELS) {
-            text = row -> String.join(",", idIsFigure ? "" : row.id(), row.day(), row.currency());
-            if (!areDistinct(version, text) || !areDistinct(other, text)) {
-                return shared(version, other, By.VALUES);
-            }
+            List<Row> mine = byLabels(version, other);
+            return new Shared(
+                    other.id(),
+                    numbers(mine.stream()),
+                    numbers(byLabels(other, version).stream()),
+                    shared(version, other, By.VALUES).equal(),
+                    mine.stream().anyMatch(row -> !row.day().isEmpty()));
         }
         List<Row> mine = paired(of(version), of(other), text, by == By.VALUES);
         return new Shared(
@@ -157,8 +161,49 @@ class RandomRowsTest {
                 mine.stream().anyMatch(row -> !row.day().isEmpty()));
     }
 
-    private boolean areDistinct(Version version, Function<Row, String> text) {
-        return of(version).stream().map(text).distinct().count() == of(version).size();
+    private String label(Row row) {
+        return String.join(",", idIsFigure ? "" : row.id(), row.day(), row.currency());
+    }
+
+    private List<Row> byLabels(Version version, Version other) {
+        List<Row> pairs = new ArrayList<>(paired(of(version), of(other), Row::line, true));
+        if (!(endsWhereBegins(version, other) || endsWhereBegins(other, version))
+                || (areDistinct(version) && areDistinct(other))) {
+            List<Row> mine = unequal(version, other);
+            List<String> own = mine.stream().map(this::label).toList();
+            List<String> theirs =
+                    unequal(other, version).stream().map(this::label).toList();
+            mine.stream()
+                    .filter(row -> Collections.frequency(own, label(row)) == Collections.frequency(theirs, label(row)))
+                    .forEach(pairs::add);
+        }
+        return pairs;
+    }
+
+    private List<Row> unequal(Version version, Version other) {
+        List<Row> rows = new ArrayList<>(of(version));
+        rows.removeAll(paired(of(version), of(other), Row::line, true));
+        return rows;
+    }
+
+    private boolean endsWhereBegins(Version one, Version other) {
+        List<String> before = days(one);
+        List<String> after = days(other);
+        return before.size() == 2 && after.size() == 2 && before.get(1).equals(after.get(0));
+    }
+
+    private List<String> days(Version version) {
+        return of(version).stream()
+                .map(Row::day)
+                .filter(day -> !day.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private boolean areDistinct(Version version) {
+        return of(version).stream().map(this::label).distinct().count()
+                == of(version).size();
     }
 
     private void checkOwnRows(StoredVersionRows rows, Version version) throws IOException {
