@@ -200,8 +200,11 @@ public final class HeaderChoice {
             return 0;
         }
         Row above = rows.get(top - 1);
-        boolean isApart =
-                above.filled() == 0 || Frame.lineAfter(above) < rows.get(top).line();
+        boolean isAloneAboveTitle =
+                first < top - 1 && titles.stream().filter(Seen::fits).count() == 1;
+        boolean isApart = isAloneAboveTitle
+                || above.filled() == 0
+                || Frame.lineAfter(above) < rows.get(top).line();
         boolean isTable = shape.width() > 2 && titles.subList(0, first).stream().anyMatch(Seen::hasNames);
         return (isApart && !isTable && 2 * top < rows.size() ? Sign.SETTINGS_ABOVE : Sign.ROWS_ABOVE).asHeader();
     }
