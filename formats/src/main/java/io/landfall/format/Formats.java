@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The list of all formats. */
 public final class Formats {
@@ -56,6 +57,9 @@ public final class Formats {
     /** What people take for tables, by how it begins. */
     private static final Map<String, Message> NO_TABLES =
             Map.of("%pdf", Message.of("draft.pdf"), "{\\rtf", Message.of("draft.rich-text"));
+
+    /** The start of OFX 1, which is SGML, and of OFX 2, without spaces. */
+    private static final Pattern OFX = Pattern.compile("(?i)OFXHEADER:|(<\\?xml[^>]*>)?<(\\?OFX|OFX>)");
 
     private Formats() {}
 
@@ -90,6 +94,14 @@ public final class Formats {
                 .findFirst()
                 .orElseThrow()
                 .id();
+    }
+
+    /** Refuses what is read as text or XML, but gives no useful rows unless a contract says where they are. */
+    public static void refuseForDraft(Container container, int entry) throws IOException {
+        if (OFX.matcher(Format.printable(new String(container.head(entry), StandardCharsets.ISO_8859_1)))
+                .lookingAt()) {
+            throw new UnreadableFileException("no-table", Message.of("draft.ofx"));
+        }
     }
 
     /** Decodes an entry whose format has sheets; see {@link BookFormat#book}. */

@@ -11,6 +11,7 @@ import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.bank.BankFormat;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.ShortestDecimal;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +25,10 @@ final class ColumnTypes {
     private static final int MIN_DAYS = 3;
     private static final int MIN_DAYS_OF_MONTH = 20;
     private static final int LONGEST_SHOWN = 40;
+
+    /** A kind of something, as in {@code Cost Element} and {@code Вид оплаты}, although the other word may name an amount. */
+    private static final Pattern CLASS = Pattern.compile(
+            "(?U)\\w+ (element|type|kind|category|cent(er|re)|code)|(вид|тип|элемент|статья|код) \\w+|kosten(art|stelle)");
 
     /** Milliseconds since 1970 from 2001 to 2039. */
     private static final double LEAST_MILLIS = 1.0e12;
@@ -105,13 +110,17 @@ final class ColumnTypes {
                 || (column.isHeldAsText && !isMoney(column))
                 || (column.count(Sign.PLUS) > 0 && (isCalledSo || column.sizes().integerDigits >= MIN_CODE_LENGTH))
                 || (column.sizes().integerDigits > NumberProfile.DOUBLE_DIGITS && !isMoney(column))
-                || (isCalledSo && isFixed)
+                || ((isCalledSo || namesClass(column)) && isFixed)
                 || (column.count(Sign.LETTERED) > 0
                         && column.lengths.cardinality() == 1
                         && column.lengths.length() > MIN_CODE_LENGTH
                         && !isMoney(column))
                 || (exponents > 0 && (isCalledSo || numbers < values || exponents == numbers))
                 || (numbers < values && (isCalledSo || isNumbering || isKey(column)));
+    }
+
+    private static boolean namesClass(ColumnProfile column) {
+        return CLASS.matcher(Vocabulary.wordsOf(column.header)).matches();
     }
 
     static boolean isKey(ColumnProfile column) {

@@ -81,6 +81,7 @@ final class FileSample {
         try (Container container = Container.open(file.original(), ContentLimits.DEFAULT)) {
             int entry = largestTable(container, marks);
             FileFormat format = Formats.recognise(container, entry);
+            Formats.refuseForDraft(container, entry);
             Optional<FoundTable.Opened> known =
                     like.isPresent() && format == FileFormat.CSV && container.kind() == Container.Kind.PLAIN
                             ? like.get().againIn(container, size, decisions)

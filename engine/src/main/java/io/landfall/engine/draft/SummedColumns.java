@@ -3,31 +3,196 @@ package io.landfall.engine.draft;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.engine.draft.ColumnDraft.Values;
+import io.landfall.engine.draft.ColumnProfile.Sign;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.record.Row;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Corrects the sums that a draft has guessed from headers, by what a person states. */
+/** Corrects the sums that a draft has guessed from headers, by what a person states, or else by the values. */
 final class SummedColumns {
-    private final Stated stated;
+    private static final int MAX_FILES = 5;
+    private static final int MAX_ROWS = 100;
 
-    SummedColumns(Stated stated) {
+    /** Beyond so many columns of numbers, a table is no statement of an account, and comparing all pairs takes long. */
+    private static final int MAX_NUMBERS = 12;
+
+    private static final int MIN_STEPS = 3;
+
+    /** Digits of one such width may be years or codes. */
+    private static final int MIN_CODE_WIDTH = 4;
+
+    /** Units of what accumulates. */
+    private static final Pattern ADDITIVE = Pattern.compile("(?iuU)[kmg]?wh|t|l|m[3³]|h|pcs|[км]?вт.?ч|т|л|м[3³]|ч");
+
+    private final Stated stated;
+    private final List<ColumnDraft> numbers;
+    private final DraftColumns columns;
+    private final List<FileSample.Table> tables;
+    private final Map<List<Object>, double[]> values = new HashMap<>();
+    private final List<String> balances;
+
+    SummedColumns(List<ColumnDraft> drafts, DraftColumns columns, List<FileSample> files, Stated stated) {
         this.stated = stated;
+        this.columns = columns;
+        this.numbers = drafts.stream()
+                .filter(column -> column.type().logicalType().matches("number|integer"))
+                .toList();
+        this.tables = files.stream()
+                .limit(MAX_FILES)
+                .map(file -> file.tables().get(0))
+                .toList();
+        this.balances =
+                DraftTotals.sums(numbers).stream().filter(this::isBalance).toList();
     }
 
     /** A table that has none of the stated columns keeps its own: a folder may have tables of several kinds. */
     String corrected(String yaml) {
-        if (stated.sums().isEmpty()) {
+        if (stated.sums().isEmpty() && balances.isEmpty()) {
             return yaml;
         }
         DatasetContract contract = ContractDraft.read(yaml);
-        List<String> sums = stated.sums().get().stream()
-                .flatMap(given -> Stated.column(given, OverviewColumns.numbers(contract.columns())).stream())
-                .map(Column::name)
-                .distinct()
-                .toList();
-        return sums.isEmpty() && !stated.sums().get().isEmpty()
+        List<String> guessed = contract.overview().sums();
+        List<String> sums = stated(contract)
+                .orElseGet(() -> contract.overview().summaries().form().isPresent()
+                        ? guessed
+                        : guessed.stream()
+                                .filter(name -> !balances.contains(name))
+                                .toList());
+        return sums.equals(guessed) ? yaml : withSums(yaml, sums);
+    }
+
+    private Optional<List<String>> stated(DatasetContract contract) {
+        return stated.sums()
+                .map(given -> given.stream()
+                        .flatMap(name -> Stated.column(name, OverviewColumns.numbers(contract.columns())).stream())
+                        .map(Column::name)
+                        .distinct()
+                        .toList())
+                .filter(found -> !found.isEmpty() || stated.sums().orElseThrow().isEmpty());
+    }
+
+    private static String withSums(String yaml, List<String> sums) {
+        return TableDraft.edited(yaml, List.of(Edit.of("", Attribute.SUMS, sums)));
+    }
+
+    /**
+     * Gives a total to a table of dated rows in which no header names one: the numbers with a currency or an additive unit, or else
+     * the only ones that vary as amounts do.
+     */
+    String completed(String yaml) {
+        if (!DraftTotals.sums(numbers).equals(balances) || numbers.isEmpty() || numbers.size() > MAX_NUMBERS) {
+            return yaml;
+        }
+        DatasetContract contract = ContractDraft.read(yaml);
+        TotalRules rules = TotalRules.of(contract);
+        if (stated(contract).isPresent() || rules.time().isEmpty() || rules.isSnapshots()) {
+            return yaml;
+        }
+        List<ColumnDraft> possible = numbers.stream().filter(this::mayBeAmount).toList();
+        List<ColumnDraft> sums =
+                possible.stream().filter(SummedColumns::isAdditive).toList();
+        if (sums.isEmpty() && possible.size() == 1 && variesFreely(possible.get(0))) {
+            sums = possible;
+        }
+        return sums.isEmpty()
                 ? yaml
-                : TableDraft.edited(yaml, List.of(Edit.of("", Attribute.SUMS, sums)));
+                : withSums(yaml, sums.stream().map(ColumnDraft::name).toList());
+    }
+
+    private static boolean isAdditive(ColumnDraft column) {
+        return ADDITIVE.matcher(column.unit()).matches()
+                || !Vocabulary.currency(column.unit()).isEmpty();
+    }
+
+    private boolean mayBeAmount(ColumnDraft column) {
+        ColumnProfile profile = columns.merged(column.name()).orElseThrow();
+        String header = column.header() + " " + column.unit();
+        boolean hasOneWidth = profile.count(Sign.DIGITS) == profile.count(Sign.NUMBER)
+                && profile.lengths.cardinality() == 1
+                && profile.lengths.length() > MIN_CODE_WIDTH;
+        return !column.header().isEmpty()
+                && column.unpivot().isEmpty()
+                && !Set.of(Values.KEY, Values.PERCENTS, Values.FRACTIONS).contains(column.values())
+                && !SummedHeaders.isNeverSummed(header)
+                && !SummedHeaders.isCode(column.header())
+                && Stream.of(Meaning.LEVEL, Meaning.RUNNING, Meaning.STANDING, Meaning.MEASURED, Meaning.COORDINATE)
+                        .noneMatch(meaning -> Vocabulary.occursIn(meaning, header))
+                && (isAdditive(column) || !(hasOneWidth || DraftChannels.isPhysical(profile)))
+                && !isBalance(column.name())
+                && !onlyRises(column.name());
+    }
+
+    /** As a meter's readings and line numbers do. */
+    private boolean onlyRises(String column) {
+        return readings(column).allMatch(each -> each.falls() == 0 || each.rises() == 0);
+    }
+
+    /** Levels and quotations change little from row to row. */
+    private boolean variesFreely(ColumnDraft column) {
+        return readings(column.name()).noneMatch(each -> each.isSmooth() || each.isCounter() || each.isCorrelated());
+    }
+
+    private Stream<Readings> readings(String column) {
+        return tables.stream()
+                .flatMap(table ->
+                        columns.in(table, column).map(field -> Readings.ofNumbers(rows(table), field)).stream());
+    }
+
+    /** Whether it changes from row to row by another number of the same row, as a running balance does. The newest row may be first. */
+    private boolean isBalance(String column) {
+        return numbers.size() > 1 && numbers.size() <= MAX_NUMBERS && (isBalance(column, 0) || isBalance(column, 1));
+    }
+
+    private boolean isBalance(String column, int back) {
+        int steps = 0;
+        int explained = 0;
+        Set<Double> sizes = new HashSet<>();
+        for (FileSample.Table table : tables) {
+            double[] own = values(table, column);
+            List<double[]> others = numbers.stream()
+                    .filter(other -> !other.name().equals(column))
+                    .map(other -> values(table, other.name()))
+                    .toList();
+            for (int row = 1; row < own.length; row++) {
+                double step = Math.abs(own[row] - own[row - 1]);
+                int entry = row - back;
+                steps += step > 0 ? 1 : 0;
+                if (step > 0 && others.stream().anyMatch(other -> Math.abs(Math.abs(other[entry]) - step) < 1e-4)) {
+                    explained++;
+                    sizes.add(Math.rint(100 * step));
+                }
+            }
+        }
+        return sizes.size() >= MIN_STEPS && 5 * explained >= 4 * steps;
+    }
+
+    /** NaN where a row has none. */
+    private double[] values(FileSample.Table table, String column) {
+        return values.computeIfAbsent(List.of(table.columns(), column), any -> {
+            Optional<ColumnProfile> field = columns.in(table, column);
+            return rows(table).stream()
+                    .mapToDouble(
+                            row -> field.map(own -> Readings.number(row, own)).orElse(Double.NaN))
+                    .toArray();
+        });
+    }
+
+    private static List<Row> rows(FileSample.Table table) {
+        return table.rows()
+                .head()
+                .subList(0, Math.min(MAX_ROWS, table.rows().head().size()));
     }
 }

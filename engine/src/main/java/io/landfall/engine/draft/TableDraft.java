@@ -67,7 +67,7 @@ final class TableDraft {
                         .findFirst()
                         .orElse(List.of()),
                 recording);
-        SummedColumns sums = new SummedColumns(questions.stated());
+        SummedColumns sums = new SummedColumns(drafts, columns, files, questions.stated());
         DatasetContract plain = ContractDraft.read(
                 sums.corrected(writer.write(dataset, title, drafts, columns.leftOut(), Optional.empty())));
         List<SeenFile> seen =
@@ -86,7 +86,7 @@ final class TableDraft {
         String whole = special.isPresent()
                 ? special.get()
                 : files.size() == 1 ? yaml : withRelations(yaml, plain, seen, questions);
-        whole = sums.corrected(whole);
+        whole = sums.corrected(special.isPresent() ? whole : sums.completed(whole));
         return new ContractDraft(
                 whole,
                 ContractDraft.read(whole),

@@ -2,6 +2,7 @@ package io.landfall.engine.value;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.TotalRules;
@@ -28,12 +29,26 @@ public final class SideColumns {
         needed.addAll(contract.senders().columns());
         boolean mayFeedTotal = totals.form().isPresent()
                 || summed.stream().anyMatch(contract.evaluation().computed()::contains);
+        // Without a total of money, a number under an unknown header may be the amount.
+        boolean mayLackAmount = Recording.of(contract).isEmpty()
+                && summed.stream().map(contract::titleOf).allMatch(SummedHeaders::isQuantity);
         return contract.columns().stream()
                 .filter(column ->
                         !column.required() && OpenTypes.isFree(contract, column) && !needed.contains(column.name()))
                 .filter(column -> column.minimum().isEmpty() && column.maximum().isEmpty())
                 .filter(column -> !(mayFeedTotal && Recording.isNumber(column)))
+                .filter(column -> !(mayLackAmount && mayBeAmount(column)))
                 .map(Column::name)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean mayBeAmount(Column column) {
+        return Recording.isNumber(column)
+                && column.unit()
+                        .filter(unit -> Vocabulary.currency(unit).isEmpty())
+                        .isEmpty()
+                && !SummedHeaders.isNeverSummed(column.title())
+                && !SummedHeaders.isCode(column.title())
+                && !Vocabulary.occursIn(Vocabulary.Meaning.MEASURED, column.title());
     }
 }

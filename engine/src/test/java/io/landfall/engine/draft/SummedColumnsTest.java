@@ -1,0 +1,104 @@
+package io.landfall.engine.draft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.layout.Reading;
+import io.landfall.engine.value.SideColumns;
+import io.landfall.format.source.UnreadableFileException;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SummedColumnsTest {
+    private static DatasetContract draft(String text) throws IOException {
+        return Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
+    }
+
+    /** Gives each row, which ends with a space, a date and a text. */
+    private static DatasetContract draft(String headers, String rows) throws IOException {
+        List<String> cells = List.of(rows.split(" ", -1));
+        return draft(IntStream.range(0, cells.size())
+                .mapToObj(row -> "2026-04-" + (10 + row) + ",Hut " + (char) ('A' + row) + "," + cells.get(row) + "\n")
+                .collect(Collectors.joining("", "Day,Place," + headers + "\n", "")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Importe            | 14.20 3.75 88.00 9.10 41.35                         | importe
+            Harvest (t),Grade  | 14,2 9,1 31,3 12,1 20,2                             | harvest
+            Eggs,Year          | 14,2025 9,2026 31,2025 12,2026                      | eggs
+            Eggs,Hens          | 14,5 9,8 31,6 12,9                                  |
+            Stand (kWh)        | 510 534 571 580 622                                 |
+            Saldo              | 510.20 134.00 571.75 80.10                          |
+            Ort                | 4410 7125 4410 3050                                 |
+            Wind (km/h)        | 14 9 31 12                                          |
+            Quote              | 40 41 43 44 43 41 39 37 36 35 34 35 37 38           |
+            Movimiento,Quedan  | 50.00,150.00 -20.50,129.50 7.25,136.75 -90.00,46.75 | movimiento
+            """)
+    void addsUpAnUnknownHeaderIfItsValuesAreAmounts(String headers, String rows, String sum) throws IOException {
+        assertThat(String.join(",", draft(headers, rows).overview().sums())).isEqualTo(sum == null ? "" : sum);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "50.00,150.00 -20.50,129.50 7.25,136.75 -90.00,46.75 12.00,58.75",
+                "12.00,58.75 -90.00,46.75 7.25,136.75 -20.50,129.50 50.00,150.00"
+            })
+    void addsUpNoRunningBalanceWhateverItsHeader(String rows) throws IOException {
+        assertThat(draft("Betrag,Saldo EUR", rows).overview().sums()).containsExactly("betrag");
+        assertThat(draft("Amount,Total", rows).overview().sums()).containsExactly("amount");
+    }
+
+    @Test
+    void addsUpNoCodesThatAreNamedAfterAnAmount() throws IOException {
+        String rows = "640100,12.50 655020,80.00 640100,7.75 471300,31.00";
+
+        assertThat(draft("Cost Element,Amount", rows).overview().sums()).containsExactly("amount");
+        assertThat(draft("Cost Total,Tax", rows).overview().sums()).containsExactly("cost_total", "tax");
+    }
+
+    @Test
+    void aNumberThatMayBeTheAmountIsNoSideColumn() throws IOException {
+        String rows = "3,14.20,2.5 1,3.75,2.0 8,88.00,1.5 2,9.10,4.0";
+
+        assertThat(SideColumns.of(draft("Quantity,Importe,Price", rows))).containsExactlyInAnyOrder("place", "price");
+        assertThat(SideColumns.of(draft("Amount,Comision,Price", rows))).contains("comision");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "OFXHEADER:100\nDATA:OFXSGML\nVERSION:102\n\n<OFX>\n<STMTTRN>\n<TRNAMT>-4.50\n</STMTTRN>\n</OFX>\n",
+                "<?xml version=\"1.0\"?>\n<?OFX OFXHEADER=\"200\"?>\n<OFX><STMTTRN><TRNAMT>-4.50</TRNAMT></STMTTRN></OFX>",
+                "<OFX>\n<STMTTRN>\n<TRNAMT>-4.50\n</STMTTRN>\n</OFX>\n"
+            })
+    void refusesAStatementInOfx(String text) {
+        assertThatThrownBy(() -> draft(text))
+                .isInstanceOf(UnreadableFileException.class)
+                .hasMessageContaining("download the statement as CSV");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1,2,3", "4471,,", ",,190.25", "17,2026,530.5", "0,0,0\n"})
+    void aLineOfNumbersAboveTheTitleHidesNoHeader(String stray) throws IOException {
+        DatasetContract contract = draft(stray + """
+
+                Ferry tickets in April,,
+                Day,Pier,Amount
+                2026-04-02,North,14.50
+                2026-04-03,South,80.25
+                2026-04-07,North,31.00
+                2026-04-09,East,64.50
+                """);
+
+        assertThat(contract.columns()).extracting(column -> column.title()).containsExactly("Day", "Pier", "Amount");
+    }
+}
