@@ -6,6 +6,7 @@ import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.engine.draft.Stated;
@@ -21,6 +22,7 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -135,10 +137,21 @@ public final class CombineCommand implements Callable<Integer> {
                 ? Interview.Mode.RECOMMENDED
                 : context.interactive() ? Interview.Mode.ASK : Interview.Mode.LEAVE_OPEN;
         BufferedReader lines = new BufferedReader(new InputStreamReader(keyboard, StandardCharsets.UTF_8));
-        CombineFolder run = new CombineFolder(
-                files.toRealPath(), context.hdfs(), new Interview(mode, stated, terminal, lines, progress), progress);
-
-        return run.run(document(), table, contractFile);
+        Interview interview = new Interview(mode, stated, terminal, lines, progress);
+        Predicate<Result> review =
+                json || contract.isPresent() ? any -> true : new Review(terminal, interview)::accepts;
+        Optional<Result> result = Optional.empty();
+        while (result.isEmpty()) {
+            try {
+                result = new CombineFolder(files.toRealPath(), context.hdfs(), interview, review, progress)
+                        .run(document(), table, contractFile);
+            } catch (InvalidContractException | InvalidEditException | WrongInputException e) {
+                if (!interview.takeBack(String.valueOf(e.getMessage()))) {
+                    throw e;
+                }
+            }
+        }
+        return result.get();
     }
 
     private Path target(String name) throws WrongInputException {

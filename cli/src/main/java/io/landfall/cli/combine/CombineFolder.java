@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** One run: lists the folder, drafts its contracts, processes the files, settles the questions, and writes a table for each contract. */
@@ -46,6 +47,7 @@ final class CombineFolder {
     private final Path folder;
     private final String hdfs;
     private final Interview interview;
+    private final Predicate<Result> isAccepted;
     private final ProgressLine progress;
     private final Remarks remarks = new Remarks();
 
@@ -60,20 +62,21 @@ final class CombineFolder {
     /** A contract, and the files that it is for. */
     private record Plan(Document contract, Set<String> files) {}
 
-    CombineFolder(Path folder, String hdfs, Interview interview, ProgressLine progress) {
+    CombineFolder(Path folder, String hdfs, Interview interview, Predicate<Result> isAccepted, ProgressLine progress) {
         this.hdfs = hdfs;
         this.folder = folder;
         this.interview = interview;
+        this.isAccepted = isAccepted;
         this.progress = progress;
     }
 
     /**
-     * Writes the largest table to {@code out}, and further ones beside it.
+     * Writes the largest table to {@code out}, and further ones beside it. Empty if the result is not accepted; nothing is written then.
      *
      * @param given a contract for all files; without one, they are drafted
      * @param contractFile where the contract of the largest table is saved
      */
-    Result run(Optional<Document> given, Path out, Optional<Path> contractFile)
+    Optional<Result> run(Optional<Document> given, Path out, Optional<Path> contractFile)
             throws IOException, SQLException, InterruptedException, WrongInputException {
         FolderAtRest files = new FolderAtRest(folder);
         UnpackZips zips =
@@ -90,7 +93,7 @@ final class CombineFolder {
         }
     }
 
-    private Result combine(
+    private Optional<Result> combine(
             Path root, FolderAtRest files, Optional<Document> given, Path out, Optional<Path> contractFile)
             throws IOException, SQLException, InterruptedException, WrongInputException {
         List<String> names = inputs(files);
@@ -100,31 +103,50 @@ final class CombineFolder {
         }
         List<Plan> plans = given.isPresent() ? List.of(new Plan(given.get(), Set.copyOf(names))) : draft(files, names);
         remarks.addSplitSeries(plans.stream().map(Plan::files).toList());
-        List<Table> tables = new ArrayList<>();
-        List<Path> saved = new ArrayList<>();
         try (Scratch scratch = new Scratch();
                 DirectJob job = new DirectJob(root, scratch.folder(), progress)) {
+            List<WriteTable> writers = new ArrayList<>();
             for (Plan plan : plans) {
                 DatasetContract contract = process(job, files, plan);
                 String dataset = contract.dataset();
                 History history = History.read(job.store(), dataset);
                 remarks.add(contract, history.state(), new Ledger(job.store()).newest(dataset));
                 remarks.addZone(contract, job.store());
-                Path file = tables.isEmpty() ? out : WriteTable.beside(out, dataset);
+                Path file = writers.isEmpty() ? out : WriteTable.beside(out, dataset);
                 checkReplaceable(file);
                 checkReplaceable(WriteTable.beside(file, "rejected"));
-                progress.show("Writing " + file.getFileName());
-                tables.add(new WriteTable(job, scratch).write(contract, history, file));
-                if (contractFile.isPresent()) {
-                    saved.add(Files.write(
-                            saved.isEmpty()
-                                    ? contractFile.get()
-                                    : contractFile.get().resolveSibling(dataset + ContractReader.SUFFIX),
-                            new ContractStore(job.store()).document(dataset, contract.sha256()),
-                            StandardOpenOption.CREATE_NEW));
-                }
+                Set<String> others = new HashSet<>();
+                plans.forEach(other -> others.addAll(other.files()));
+                others.removeAll(plan.files());
+                writers.add(new WriteTable(job, scratch, contract, history, file, others));
+            }
+            Result result = result(writers.stream().map(WriteTable::table).toList(), contractFile);
+            progress.clear();
+            if (!isAccepted.test(result)) {
+                return Optional.empty();
+            }
+            write(writers, result, new ContractStore(job.store()));
+            return Optional.of(result);
+        }
+    }
+
+    private void write(List<WriteTable> writers, Result result, ContractStore contracts)
+            throws IOException, SQLException {
+        for (int i = 0; i < writers.size(); i++) {
+            Table table = writers.get(i).table();
+            progress.show("Writing " + table.file().getFileName());
+            writers.get(i).write(result);
+            if (!result.savedContracts().isEmpty()) {
+                Files.write(
+                        result.savedContracts().get(i),
+                        contracts.document(
+                                table.contract().dataset(), table.contract().sha256()),
+                        StandardOpenOption.CREATE_NEW);
             }
         }
+    }
+
+    private Result result(List<Table> tables, Optional<Path> contractFile) {
         sideFiles.removeAll(usedSideFiles);
         sideFiles.forEach(name -> remarks.leftOut.put(name, "not a table"));
         if (tables.isEmpty() && remarks.refused.isEmpty()) {
@@ -135,6 +157,9 @@ final class CombineFolder {
                 remarks.warnings.putIfAbsent(name, why);
             }
         });
+        List<Path> saved = new ArrayList<>();
+        contractFile.ifPresent(first -> tables.forEach(table -> saved.add(
+                saved.isEmpty() ? first : first.resolveSibling(table.contract().dataset() + ContractReader.SUFFIX))));
         return new Result(tables, interview.decisions(), remarks, saved);
     }
 

@@ -40,7 +40,12 @@ final class Interview implements Questions {
     /** The answers to the questions of the draft, by their texts. A file may ask the same again. */
     private final Map<String, String> ofDraft = new HashMap<>();
 
-    private final Stated stated;
+    /** What a person has answered, by the lines that were shown. It is not asked again after a {@link #restart}. */
+    private final Map<List<String>, Choice> answered = new HashMap<>();
+
+    private Stated stated;
+    private Optional<Stated> beforeRestart = Optional.empty();
+    private boolean hasRestarted;
     private Mode mode;
 
     enum Mode {
@@ -63,6 +68,32 @@ final class Interview implements Questions {
     @Override
     public Stated stated() {
         return stated;
+    }
+
+    boolean asks() {
+        return mode == Mode.ASK;
+    }
+
+    /** Begins again with what a person has changed. */
+    void restart(Stated changed) {
+        beforeRestart = Optional.of(stated);
+        hasRestarted = true;
+        stated = changed;
+        decisions.clear();
+        unseen.clear();
+        ofDraft.clear();
+    }
+
+    /** Begins again without the last change, which gave no valid contract. False if there was none. */
+    boolean takeBack(String problem) {
+        if (beforeRestart.isEmpty()) {
+            return false;
+        }
+        progress.clear();
+        terminal.complain(terminal.bad("That change is not possible: " + Terminal.plain(problem)));
+        restart(beforeRestart.get());
+        beforeRestart = Optional.empty();
+        return true;
     }
 
     List<Decision> decisions() {
@@ -141,6 +172,9 @@ final class Interview implements Questions {
     }
 
     private Optional<Choice> decide(List<String> lines, Question question) {
+        if (hasRestarted && answered.containsKey(lines) && question.choices().contains(answered.get(lines))) {
+            return Optional.ofNullable(answered.get(lines));
+        }
         if (mode != Mode.ASK) {
             return question.recommended().filter(any -> mode == Mode.RECOMMENDED);
         }
@@ -148,17 +182,15 @@ final class Interview implements Questions {
         lines.forEach(terminal::complain);
         while (true) {
             String enter = question.recommendsNone() ? "" : " [Enter: " + (question.recommendation() + 1) + "]";
-            terminal.err().print("Your answer, 1 to " + question.choices().size() + enter + ": ");
-            terminal.err().flush();
-            Optional<String> typed = readLine();
+            Optional<String> typed =
+                    prompt("Your answer, 1 to " + question.choices().size() + enter + ": ");
             if (typed.isEmpty()) {
-                mode = Mode.LEAVE_OPEN;
-                terminal.complain("");
                 return Optional.empty();
             }
             Optional<Choice> chosen =
                     typed.get().isEmpty() ? question.recommended() : meant(typed.get(), question.choices());
             if (chosen.isPresent()) {
+                answered.put(lines, chosen.get());
                 terminal.complain("");
                 return chosen;
             }
@@ -177,10 +209,20 @@ final class Interview implements Questions {
         return fitting.length == 1 ? Optional.of(answers.get(fitting[0])) : Optional.empty();
     }
 
-    /** Empty after Ctrl-D. */
-    private Optional<String> readLine() {
+    /** Reads a line. Empty after Ctrl-D, which ends all asking. */
+    Optional<String> prompt(String text) {
+        if (!asks()) {
+            return Optional.empty();
+        }
+        terminal.err().print(text);
+        terminal.err().flush();
         try {
-            return Optional.ofNullable(keyboard.readLine()).map(String::strip);
+            String line = keyboard.readLine();
+            if (line == null) {
+                mode = Mode.LEAVE_OPEN;
+                terminal.complain("");
+            }
+            return Optional.ofNullable(line).map(String::strip);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

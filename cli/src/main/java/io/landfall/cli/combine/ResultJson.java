@@ -22,7 +22,7 @@ final class ResultJson {
         json.putArray("columns");
         ArrayNode further = json.arrayNode();
         for (int i = 0; i < result.tables().size(); i++) {
-            put(i == 0 ? json : further.addObject(), result.tables().get(i));
+            put(i == 0 ? json : further.addObject(), result.tables().get(i), result.remarks());
         }
         json.set("furtherTables", further);
         ArrayNode questions = json.putArray("questions");
@@ -50,7 +50,7 @@ final class ResultJson {
         byFile.forEach((file, text) -> list.add(file + ": " + text));
     }
 
-    private static void put(ObjectNode json, Table table) {
+    private static void put(ObjectNode json, Table table, Remarks remarks) {
         json.put("dataset", table.contract().dataset())
                 .put("file", table.file().toString())
                 .put("files", table.files())
@@ -65,6 +65,16 @@ final class ResultJson {
                 .put(
                         "rejectedFile",
                         table.rejected() == 0 ? null : table.rejectedFile().toString());
+        ArrayNode amounts = json.putObject("missing")
+                .put("waitingFiles", table.own(remarks.waiting).size())
+                .put("refusedFiles", table.own(remarks.refused).size())
+                .put("rejectedRows", table.rejected())
+                .putArray("amounts");
+        table.held()
+                .forEach((column, held) -> amounts.addObject()
+                        .put("column", table.contract().titleOf(column))
+                        .put("amount", held.amount().toPlainString())
+                        .put("unreadableRows", Math.max(0, table.rejected() - held.rows())));
         ArrayNode columns = json.putArray("columns");
         for (JoinedColumn column : table.columns()) {
             ObjectNode entry =

@@ -96,13 +96,13 @@ final class ResultOrigins {
         return origins;
     }
 
-    /** Lists of rejected rows begin with the origin, or have a generation. Their rows never counted. */
+    /** Lists of rejected rows begin with the origin, or have a generation. Their rows never counted. The sheet of totals has no origin. */
     private static void belowHeader(Grid table, Set<String> origins) throws IOException {
         int[] field = {-1};
         table.read(row -> {
             if (field[0] < 0) {
                 field[0] = row.cells().indexOf(JoinedColumn.FILE);
-                return field[0] != 0 && !row.cells().contains("_generation");
+                return field[0] > 0 && !row.cells().contains("_generation");
             }
             origins.add(row.text(field[0]));
             return true;

@@ -1,30 +1,22 @@
 package io.landfall.cli.combine;
 
-import io.landfall.contract.dataset.ColumnType;
-import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
-import io.landfall.contract.internal.series.SeriesRules;
-import io.landfall.contract.internal.summary.FixedForm;
-import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Terminal;
-import io.landfall.engine.history.rows.Figure;
 import io.landfall.publish.table.AnswerFile;
 import io.landfall.publish.table.RowsWorkbook;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The result for people: the totals by period, what was decided, what is missing, and where the rows are. */
 final class Summary {
@@ -33,7 +25,7 @@ final class Summary {
     private static final int MAX_FIGURES = 4;
 
     private static final int MAX_REMARKS = 8;
-    private static final int MAX_TITLE_LENGTH = 30;
+    private static final int MAX_CELL_LENGTH = 60;
 
     private final Terminal terminal;
     private final Path caller;
@@ -49,7 +41,7 @@ final class Summary {
     }
 
     void print(Result result, boolean withAnswers) {
-        result.tables().forEach(this::printTotals);
+        result.tables().forEach(table -> printTotals(table, result.remarks()));
         if (withAnswers) {
             section(
                     "Recommended answers that were taken",
@@ -115,118 +107,37 @@ final class Summary {
         return Terminal.plain((file.startsWith(caller) ? caller.relativize(file) : file).toString());
     }
 
-    private void printTotals(Table table) {
-        DatasetContract contract = table.contract();
-        boolean isForm = TotalRules.of(contract).form().isPresent();
-        long columns = table.columns().stream()
-                .filter(column -> !column.name().startsWith("_"))
-                .count();
-        terminal.say(terminal.strong(Terminal.plain(contract.title())) + ": " + count(table.rows(), "row") + " and "
-                + count(columns, "column") + " from " + count(table.files(), "file"));
-        contract.series()
-                .ifPresent(series -> terminal.say(
-                        isForm ? "The files are a fixed form, so each line has its own total." : relation(series)));
-        List<String> senders = isForm ? table.senders() : contract.senders().names();
-        if (senders.size() > 1) {
-            terminal.say("The totals add up " + count(senders.size(), "sender") + ": "
-                    + Terminal.plain(Phrases.first(senders, MAX_REMARKS).english()) + ".");
-        }
-        TotalRules.of(contract)
-                .zoneOfRows()
-                .ifPresent(zone -> terminal.say(ZoneNames.beside(zone).english()));
+    private void printTotals(Table table, Remarks remarks) {
+        TotalRules rules = TotalRules.of(table.contract());
+        Sentences sentences = new Sentences(table);
+        terminal.say(terminal.strong(Terminal.plain(table.contract().title())) + ": " + sentences.size());
+        sentences.relation().ifPresent(terminal::say);
+        sentences.senders().map(Terminal::plain).ifPresent(terminal::say);
+        rules.zoneOfRows().ifPresent(zone -> terminal.say(ZoneNames.beside(zone).english()));
         terminal.say("");
-        if (isForm && !table.figures().isEmpty()) {
-            table.months().keySet().forEach(month -> printLines(table, month));
-            return;
-        }
-        boolean isDated = table.months().keySet().stream().anyMatch(month -> !month.isEmpty());
-        List<String> months = isDated ? List.copyOf(table.months().keySet()) : List.of();
-        List<List<String>> cells = new ArrayList<>();
-        cells.add(column(
-                isDated ? "Month" : "", months.stream().map(month -> month.isEmpty() ? "no date" : month), "Total"));
-        cells.add(column(
-                "Rows",
-                months.stream()
-                        .map(month -> number(BigDecimal.valueOf(table.months().getOrDefault(month, 0L)), 0)),
-                number(BigDecimal.valueOf(table.rows()), 0)));
-        table.figures().stream().limit(MAX_FIGURES).forEach(figure -> cells.add(column(contract, figure, months)));
-        printAligned(cells);
-        if (table.figures().size() > MAX_FIGURES) {
+        PeriodTotals.of(table, MAX_FIGURES).forEach(this::printAligned);
+        if (rules.form().isEmpty() && table.figures().size() > MAX_FIGURES) {
             terminal.say(terminal.dim("  --json has " + count(table.figures().size() - MAX_FIGURES, "more total")));
         }
-        terminal.say("");
-    }
-
-    private void printLines(Table table, String month) {
-        List<String> lines = TotalRules.of(table.contract())
-                .form()
-                .orElseThrow()
-                .inOrder(table.figures().stream().map(Figure::unit).toList())
-                .stream()
-                .map(line -> line.get(0))
-                .toList();
-        List<List<String>> cells = new ArrayList<>();
-        cells.add(column(month, lines.stream().map(line -> UntrustedText.line(line, 2 * MAX_TITLE_LENGTH)), ""));
-        for (Measure measure : TotalRules.of(table.contract()).measures()) {
-            Map<String, String> totals = new HashMap<>();
-            for (Figure figure : table.figures()) {
-                BigDecimal total = figure.months().get(month);
-                if (figure.measure().equals(measure) && total != null) {
-                    totals.put(
-                            FixedForm.key(figure.unit()),
-                            number(total, total.stripTrailingZeros().scale()));
-                }
-            }
-            cells.add(column(
-                    UntrustedText.line(table.contract().titleOf(measure.column()), MAX_TITLE_LENGTH),
-                    lines.stream().map(line -> totals.getOrDefault(FixedForm.key(line), "–")),
-                    ""));
+        Optional<String> missing = sentences.missing(remarks);
+        missing.ifPresent(text -> terminal.say("  " + terminal.bad(Terminal.plain(text))));
+        if (rules.form().isEmpty() || missing.isPresent()) {
+            terminal.say("");
         }
-        printAligned(cells);
     }
 
-    private static String relation(SeriesRules series) {
-        return switch (series.kind()) {
-            case ADDITIONS -> "Each file adds its rows.";
-            case OVERLAPPING -> "The files overlap, and the latest version of each row counts.";
-            case CUMULATIVE -> "Each file repeats the earlier ones of its period, and replaces them.";
-            case SNAPSHOTS -> "Each file shows the state of one day, so a total is that of the last day in its period.";
-        };
+    /** A cell of {@link PeriodTotals} on one line. */
+    static String text(Object cell) {
+        return cell instanceof BigDecimal number
+                ? String.format(Locale.ROOT, "%,." + Math.max(0, number.scale()) + "f", number)
+                : UntrustedText.line(cell.toString(), MAX_CELL_LENGTH);
     }
 
-    private static List<String> column(DatasetContract contract, Figure figure, List<String> months) {
-        Measure measure = figure.measure();
-        String title = measure.title(UntrustedText.line(contract.titleOf(measure.column()), MAX_TITLE_LENGTH))
-                .english();
-        boolean isBinary = contract.columns().stream()
-                .anyMatch(column ->
-                        column.name().equals(measure.column()) && column.type() instanceof ColumnType.Float64);
-        int digits = figure.months().values().stream()
-                .map(value -> isBinary ? value.stripTrailingZeros() : value)
-                .mapToInt(BigDecimal::scale)
-                .max()
-                .orElse(0);
-        return column(
-                Terminal.plain(figure.unit().isEmpty() ? title : title + ", " + figure.unit()),
-                months.stream()
-                        .map(month -> Optional.ofNullable(figure.months().get(month))
-                                .map(value -> number(value, digits))
-                                .orElse("")),
-                figure.total().map(value -> number(value, digits)).orElse(""));
-    }
-
-    private static List<String> column(String title, Stream<String> months, String total) {
-        return Stream.concat(Stream.concat(Stream.of(title), months), Stream.of(total))
+    private void printAligned(PeriodTotals grid) {
+        List<List<String>> columns = grid.columns().stream()
+                .map(column -> column.stream().map(Summary::text).toList())
                 .toList();
-    }
-
-    private static String number(BigDecimal value, int digits) {
-        return String.format(Locale.ROOT, "%,." + Math.max(0, digits) + "f", value);
-    }
-
-    private void printAligned(List<List<String>> columns) {
-        int rows = columns.get(0).size();
-        for (int row = 0; row < rows; row++) {
+        for (int row = 0; row < grid.height(); row++) {
             StringBuilder line = new StringBuilder();
             for (List<String> column : columns) {
                 String cell = column.get(row);
@@ -235,7 +146,7 @@ final class Summary {
                 line.append(line.isEmpty() ? "  " + cell + space : "   " + space + cell);
             }
             String text = line.toString();
-            terminal.say(row == 0 ? terminal.dim(text) : row == rows - 1 ? terminal.strong(text) : text);
+            terminal.say(row == 0 ? terminal.dim(text) : row == grid.height() - 1 ? terminal.strong(text) : text);
         }
     }
 

@@ -1,11 +1,15 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.engine.check.UnstoredRows.Held;
 import io.landfall.engine.history.rows.Figure;
 import io.landfall.engine.storage.JoinedColumn;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What was written of one dataset.
@@ -13,7 +17,9 @@ import java.util.Map;
  * @param files how many have rows that count
  * @param senders those of these files
  * @param months the number of rows in each; those without a date are under an empty text
+ * @param held what the rejected rows hold of each plain sum, the main one first
  * @param rejectedFile exists only if rows are rejected
+ * @param otherFiles those of the folder's other tables
  */
 record Table(
         DatasetContract contract,
@@ -24,8 +30,27 @@ record Table(
         Map<String, Long> months,
         List<Figure> figures,
         long rejected,
-        Path rejectedFile) {
+        Map<String, Held> held,
+        Path rejectedFile,
+        Set<String> otherFiles) {
     long rows() {
         return months.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    boolean hasOneUnit(Measure measure) {
+        return hasOneUnit(figures, measure);
+    }
+
+    static boolean hasOneUnit(List<Figure> figures, Measure measure) {
+        return figures.stream()
+                .anyMatch(figure ->
+                        figure.measure().equals(measure) && figure.unit().isEmpty());
+    }
+
+    /** Without the remarks on files of other tables. */
+    Map<String, String> own(Map<String, String> byFile) {
+        Map<String, String> own = new TreeMap<>(byFile);
+        own.keySet().removeAll(otherFiles);
+        return own;
     }
 }

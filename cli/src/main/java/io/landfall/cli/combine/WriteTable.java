@@ -1,10 +1,13 @@
 package io.landfall.cli.combine;
 
 import io.landfall.cli.table.QueryFile;
+import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.Part;
+import io.landfall.engine.check.UnstoredRows.Held;
 import io.landfall.engine.history.rows.Figure;
 import io.landfall.engine.history.rows.MonthTotals;
 import io.landfall.engine.storage.CountingFile;
@@ -12,17 +15,21 @@ import io.landfall.engine.storage.JoinParts;
 import io.landfall.engine.storage.JoinedColumn;
 import io.landfall.job.direct.DirectJob;
 import io.landfall.publish.table.AnswerFile;
+import io.landfall.publish.table.RowsWorkbook.Line;
 import io.landfall.publish.targets.Queries;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
@@ -38,27 +45,28 @@ final class WriteTable {
 
     private final DirectJob job;
     private final Scratch scratch;
+    private final DatasetContract contract;
+    private final List<CountingFile> counting;
+    private final JoinParts parts;
+    private final Table table;
 
-    WriteTable(DirectJob job, Scratch scratch) {
+    /** Adds up the rows, and writes nothing yet. */
+    WriteTable(
+            DirectJob job,
+            Scratch scratch,
+            DatasetContract contract,
+            History history,
+            Path file,
+            Set<String> otherFiles)
+            throws IOException {
         this.job = job;
         this.scratch = scratch;
-    }
-
-    /** The file beside one that has a further word before its ending. */
-    static Path beside(Path file, String word) {
-        String name = String.valueOf(file.getFileName());
-        int ending = name.lastIndexOf('.');
-        return file.resolveSibling(name.substring(0, ending) + "." + word + name.substring(ending));
-    }
-
-    Table write(DatasetContract contract, History history, Path file) throws IOException, SQLException {
-        List<CountingFile> counting = job.counting(history);
-        MonthTotals totals = new MonthTotals(job.store(), contract);
-        for (CountingFile each : counting) {
-            totals.add(each.version(), each.entry(), each.ended(), each.summary());
-        }
-        JoinParts parts = new JoinParts(job.store(), contract, counting);
-        Table table = new Table(
+        this.contract = contract;
+        this.counting = job.counting(history);
+        this.parts = new JoinParts(job.store(), contract, counting);
+        MonthTotals totals = totals(counting);
+        List<Figure> figures = Figure.of(TotalRules.of(contract), totals.totals());
+        this.table = new Table(
                 contract,
                 file,
                 counting.size(),
@@ -70,11 +78,59 @@ final class WriteTable {
                         .toList(),
                 parts.columns(),
                 totals.rows(),
-                Figure.of(TotalRules.of(contract), totals.totals()),
+                figures,
                 counting.stream()
                         .mapToLong(each -> each.entry().rows().quarantined())
                         .sum(),
-                beside(file, "rejected"));
+                held(figures),
+                beside(file, "rejected"),
+                otherFiles);
+    }
+
+    private MonthTotals totals(List<CountingFile> files) throws IOException {
+        MonthTotals totals = new MonthTotals(job.store(), contract);
+        for (CountingFile each : files) {
+            totals.add(each.version(), each.entry(), each.ended(), each.summary());
+        }
+        return totals;
+    }
+
+    /** Nothing is added across units, the lines of a form, or the dates of snapshots. */
+    private Map<String, Held> held(List<Figure> figures) {
+        TotalRules rules = TotalRules.of(contract);
+        Map<String, Held> held = new LinkedHashMap<>();
+        for (Measure measure : rules.measures()) {
+            if (measure.summary() == Measure.Summary.SUM
+                    && !rules.isSnapshots()
+                    && rules.form().isEmpty()
+                    && Table.hasOneUnit(figures, measure)) {
+                ColumnType type = contract.columns()
+                        .get(contract.indexOf(measure.column()))
+                        .type();
+                BigDecimal zero = BigDecimal.valueOf(0, type instanceof ColumnType.Decimal exact ? exact.scale() : 0);
+                held.put(
+                        measure.column(),
+                        counting.stream()
+                                .map(file -> job.unstored(file).rejected().getOrDefault(measure.column(), Held.NOTHING))
+                                .reduce(new Held(0, zero), Held::plus));
+            }
+        }
+        return held;
+    }
+
+    Table table() {
+        return table;
+    }
+
+    /** The file beside one that has a further word before its ending. */
+    static Path beside(Path file, String word) {
+        String name = String.valueOf(file.getFileName());
+        int ending = name.lastIndexOf('.');
+        return file.resolveSibling(name.substring(0, ending) + "." + word + name.substring(ending));
+    }
+
+    void write(Result result) throws IOException, SQLException {
+        Path file = table.file();
         if (AnswerFile.kind(file).equals("parquet")) {
             scratch.replace(file, part -> join(parts, table, part));
         } else {
@@ -84,14 +140,26 @@ final class WriteTable {
                     .collect(Collectors.toMap(
                             JoinedColumn::header,
                             column -> TotalRules.of(contract).zoneOf(column.name())));
-            convert(file, "Rows", zones, duckdb -> inOrder(duckdb, joined, counting, parts.isInOrder()));
+            convert(
+                    file,
+                    "Rows",
+                    zones,
+                    AnswerFile.kind(file).equals("xlsx") ? lastSheet(result) : List.of(),
+                    duckdb -> inOrder(duckdb, joined, counting, parts.isInOrder()));
         }
         if (table.rejected() > 0) {
-            convert(table.rejectedFile(), "Rejected", Map.of(), duckdb -> rejected(duckdb, contract, counting));
+            convert(table.rejectedFile(), "Rejected", Map.of(), List.of(), duckdb -> rejected(duckdb, counting));
         } else if (EarlierResults.is(table.rejectedFile())) {
             Files.delete(table.rejectedFile());
         }
-        return table;
+    }
+
+    private List<Line> lastSheet(Result result) throws IOException {
+        TotalsSheet sheet = new TotalsSheet(table, result);
+        for (CountingFile file : counting) {
+            sheet.add(file, totals(List.of(file)));
+        }
+        return sheet.finish();
     }
 
     private static void join(JoinParts parts, Table table, Path file) throws IOException {
@@ -114,7 +182,7 @@ final class WriteTable {
                 + ") AS rows JOIN files ON rows._file = files.name ORDER BY files.place, rows._place";
     }
 
-    private String rejected(Connection duckdb, DatasetContract contract, List<CountingFile> files) throws SQLException {
+    private String rejected(Connection duckdb, List<CountingFile> files) throws SQLException {
         listFiles(duckdb, files);
         Queries queries = new Queries(duckdb);
         queries.update("CREATE TABLE titles (name VARCHAR, title VARCHAR)");
@@ -153,11 +221,12 @@ final class WriteTable {
         String query(Connection duckdb) throws SQLException;
     }
 
-    private void convert(Path file, String sheet, Map<String, ZoneId> zones, Rows rows)
+    private void convert(Path file, String sheet, Map<String, ZoneId> zones, List<Line> totals, Rows rows)
             throws IOException, SQLException {
         try (Connection duckdb = QueryFile.duckdb(scratch.folder().resolve("spill"))) {
             String query = rows.query(duckdb);
-            scratch.replace(file, part -> QueryFile.write(duckdb, query, part, AnswerFile.kind(file), sheet, zones));
+            scratch.replace(
+                    file, part -> QueryFile.write(duckdb, query, part, AnswerFile.kind(file), sheet, zones, totals));
         }
     }
 }

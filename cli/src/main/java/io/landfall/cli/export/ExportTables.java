@@ -183,6 +183,6 @@ final class ExportTables {
     private void write(String name, String query, Map<String, ZoneId> zones) throws IOException, SQLException {
         Path file = folder.resolve(name + "." + format);
         Files.createDirectories(file.getParent());
-        QueryFile.write(duckdb, query, file, format, "Rows", zones);
+        QueryFile.write(duckdb, query, file, format, "Rows", zones, List.of());
     }
 }

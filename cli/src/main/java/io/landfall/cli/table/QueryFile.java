@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -39,9 +40,16 @@ public final class QueryFile {
      * The kind is a file's ending; only a workbook has a sheet.
      *
      * @param zones in which a workbook shows instants, by header; all others are in UTC
+     * @param totals the last sheet of a workbook, unless it is empty
      */
     public static void write(
-            Connection duckdb, String select, Path file, String kind, String sheet, Map<String, ZoneId> zones)
+            Connection duckdb,
+            String select,
+            Path file,
+            String kind,
+            String sheet,
+            Map<String, ZoneId> zones,
+            List<RowsWorkbook.Line> totals)
             throws IOException, SQLException {
         try (Statement statement = duckdb.createStatement()) {
             statement.execute("SET TimeZone = 'UTC'");
@@ -63,6 +71,9 @@ public final class QueryFile {
                                         .map(header -> new Heading(header, zones.getOrDefault(header, ZoneOffset.UTC)))
                                         .toList(),
                                 result);
+                        if (!totals.isEmpty()) {
+                            workbook.sheet("Totals", totals);
+                        }
                     }
                 }
             }

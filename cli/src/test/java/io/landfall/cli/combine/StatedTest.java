@@ -13,10 +13,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +110,90 @@ class StatedTest {
         run(2, "draft", "in/catch 2026-05.csv", "--key", "Ship");
         assertThat(errors()).contains("--key Ship: is not one of the columns");
         assertThat(root.resolve("all.parquet")).doesNotExist();
+    }
+
+    @Test
+    void showsWhatItUnderstoodAndWritesAfterEnter() {
+        typed = Optional.of("\n");
+        combine(0, "--out all.parquet");
+
+        assertThat(errors())
+                .containsSubsequence(
+                        "4 rows and 4 columns from 2 files",
+                        "Each file adds its rows.",
+                        "The date of a row is in \"Day\".",
+                        "one sender",
+                        "no key",
+                        "The total is 569.85 for Amount.",
+                        "Press Enter to write all.parquet");
+        assertThat(root.resolve("all.parquet")).exists();
+    }
+
+    @Test
+    void aPersonChangesTheSumsBeforeAnythingIsWritten() throws IOException {
+        typed = Optional.of("what\nsum\n7\n1\n\n");
+
+        assertThat(combine(0, "--out all.parquet --save-contract catch.odcs.yaml"))
+                .containsPattern("Total +4 +49\n");
+        assertThat(errors()).containsSubsequence("569.85 for Amount", "1) Crates", "The total is 49 for Crates.");
+        assertThat(Files.readString(root.resolve("catch.odcs.yaml"))).contains("sums: [crates]");
+    }
+
+    @Test
+    void doesNotStopForProgramsOrWithYes() {
+        typed = Optional.of("sum\n1\n\n");
+        for (String option : List.of("--json", "--yes --save-contract c.odcs.yaml", "--contract c.odcs.yaml")) {
+            assertThat(combine(0, "--out all.parquet " + option)).contains("569.85");
+            assertThat(errors()).doesNotContain("Press Enter");
+        }
+    }
+
+    /** July has 50 good rows of 1.00, two rows with a wrong date, and one with a wrong amount. */
+    private void addFaults() throws IOException {
+        file(
+                "catch 2026-07.csv",
+                IntStream.range(0, 50)
+                        .mapToObj(row -> "2026-07-" + (10 + row % 20) + ",Boat " + row + ",3,1.00\n")
+                        .collect(Collectors.joining(
+                                "",
+                                HEADER,
+                                "2026-07-41,Tern,2,1200.40\n2026-07-52,Auk,2,30.10\n2026-07-30,Gull,2,1.2.3\n")));
+        file("=catch 2026-08.csv", "OFXHEADER:100\nDATA:OFXSGML\n\n<OFX>\n<TRNAMT>-4.50\n</OFX>\n");
+    }
+
+    @Test
+    void theTotalStandsBesideWhatIsMissing() throws IOException {
+        addFaults();
+
+        assertThat(combine(3, "--out all.parquet --yes"))
+                .contains("619.85\n  Missing: 1 file that can't be read; "
+                        + "3 rejected rows with 1,230.50 in \"Amount\", not counting 1 unreadable value.\n");
+        assertThat(json(3, "--out all.parquet --yes").get("missing"))
+                .hasToString("{\"waitingFiles\":0,\"refusedFiles\":1,\"rejectedRows\":3,"
+                        + "\"amounts\":[{\"column\":\"Amount\",\"amount\":\"1230.50\",\"unreadableRows\":1}]}");
+    }
+
+    @Test
+    void theWorkbookHasFiltersAndALastSheetWithTotalsAndFiles() throws IOException {
+        addFaults();
+        combine(3, "--out in/all.xlsx --yes");
+
+        assertThat(json(3, "--out in/all.xlsx --yes").get("leftOut").toString())
+                .contains("all.xlsx: written by Landfall");
+        try (FileSystem workbook = FileSystems.newFileSystem(root.resolve("in/all.xlsx"))) {
+            assertThat(Files.readString(workbook.getPath("xl/workbook.xml")))
+                    .containsSubsequence("name=\"Rows\"", "name=\"Totals\"");
+            assertThat(Files.readString(workbook.getPath("xl/worksheets/sheet1.xml")))
+                    .contains("<autoFilter ref=\"A1:F55\"");
+            String totals = Files.readString(workbook.getPath("xl/worksheets/sheet2.xml"));
+            assertThat(totals).doesNotContain("<f>");
+            assertThat(totals.replaceAll("(<[^>]*>)+", "|"))
+                    .containsSubsequence(
+                            "|Month|Rows|Amount|2026-05|2|405.75|2026-06|2|164.10|2026-07|50|50.00|Total|54|619.85|Missing: 1 file",
+                            "|catch 2026-05.csv|2|405.75|0|",
+                            "|catch 2026-07.csv|50|50.00|3|",
+                            "|=catch 2026-08.csv|Missing: ");
+        }
     }
 
     @Test

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param doubt the first line that contradicts the layout
  * @param replaced how many cells each replacement changed, by its index
  * @param zeros of the columns that have numbers with leading zeros, by their indexes
- * @param unstored empty unless the file states a total
+ * @param unstored empty if all rows are stored as they were read
  */
 public record Findings(
         Map<Integer, ColumnSum> sums,

@@ -5,6 +5,7 @@ import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.Total;
 import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.check.UnstoredRows;
+import io.landfall.engine.check.UnstoredRows.Held;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.value.Vocabulary;
@@ -17,57 +18,69 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
-/** Adds up what rejected and dropped rows hold of the total that their file states. */
+/** Adds up what rejected and dropped rows hold of the total that their file states, and of the sums of their dataset. */
 final class UnstoredAmounts {
     private UnstoredAmounts() {}
 
-    /** Empty if the file states no total, or if the batch is stored as it was read. */
+    /** Empty if the batch is stored as it was read. */
     static Optional<UnstoredRows> in(SliceBatch batch, TypedBatch typed, CellCheck cells) {
-        RangeContext context = batch.context();
-        if ((typed.selected() == batch.rows() && batch.corrections().edits().isEmpty())
-                || context.file().layout().stream()
-                        .flatMap(layout -> layout.tables().stream())
-                        .allMatch(table -> table.total().isEmpty())) {
+        if (typed.selected() == batch.rows() && batch.corrections().edits().isEmpty()) {
             return Optional.empty();
         }
+        RangeContext context = batch.context();
+        List<Column> columns = context.contract().columns();
+        BitSet rejected = new BitSet();
+        typed.rejected().forEach(each -> rejected.set((int) (each.row() - batch.firstRow())));
         BitSet rows = batch.corrections().dropped(batch.firstRow(), batch.rows());
-        typed.rejected().forEach(rejected -> rows.set((int) (rejected.row() - batch.firstRow())));
-        Charset charset = Charset.forName(context.dialect().charset());
+        rows.or(rejected);
+        Map<String, String> stated =
+                context.table().flatMap(Table::total).map(Total::values).orElse(Map.of());
         Map<Integer, BigDecimal> amounts = new HashMap<>();
         boolean isUncertain = false;
-        for (Map.Entry<Integer, Integer> stated : fieldsByColumn(context).entrySet()) {
-            int column = stated.getKey();
-            isUncertain |= isEdited(batch, context.contract().columns().get(column));
-            for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
-                Optional<BigDecimal> amount = batch.isMalformed(row) || batch.fieldCount(row) <= stated.getValue()
-                        ? Optional.empty()
-                        : amount(
-                                new String(batch.data(), batch.start(column, row), batch.length(column, row), charset),
-                                column,
-                                cells);
-                amount.ifPresent(value -> amounts.merge(column, value, BigDecimal::add));
-                isUncertain |= amount.isEmpty();
-            }
+        for (Map.Entry<Integer, Integer> field : fields(
+                        context, (index, column) -> stated.containsKey(String.valueOf(index)))
+                .entrySet()) {
+            Held held = held(batch, rows, field.getKey(), field.getValue(), cells);
+            amounts.put(field.getKey(), held.amount());
+            isUncertain |= held.rows() < rows.cardinality() || isEdited(batch, columns.get(field.getKey()));
         }
-        return Optional.of(new UnstoredRows(rows.cardinality(), amounts, isUncertain));
+        // In a row with too many fields, another value may stand in the place of the amount.
+        typed.rejected().stream()
+                .mapToInt(each -> (int) (each.row() - batch.firstRow()))
+                .filter(row -> batch.isMalformed(row) || batch.fieldCount(row) > context.fields())
+                .forEach(rejected::clear);
+        Map<String, Held> sums = new HashMap<>();
+        fields(context, (index, column) -> context.contract().overview().sums().contains(column.name()))
+                .forEach((column, field) ->
+                        sums.put(columns.get(column).name(), held(batch, rejected, column, field, cells)));
+        return Optional.of(new UnstoredRows(rows.cardinality(), amounts, isUncertain, sums));
     }
 
-    /** The columns of figures that the table's total states, each with its last field: a cross table has several. */
-    private static Map<Integer, Integer> fieldsByColumn(RangeContext context) {
+    /** The columns of figures that are wanted, each with its last field: a cross table has several. */
+    private static Map<Integer, Integer> fields(RangeContext context, BiPredicate<Integer, Column> isWanted) {
         List<Column> columns = context.contract().columns();
-        Map<String, String> values =
-                context.table().flatMap(Table::total).map(Total::values).orElse(Map.of());
         Map<Integer, Integer> fields = new HashMap<>();
         for (int field = 0; field < context.fields(); field++) {
             int column = context.columnOfField()[field];
             if (column >= 0
-                    && values.containsKey(String.valueOf(field))
+                    && isWanted.test(field, columns.get(column))
                     && FileChecks.hasFigures(columns.get(column))) {
                 fields.put(column, field);
             }
         }
         return fields;
+    }
+
+    private static Held held(SliceBatch batch, BitSet rows, int column, int field, CellCheck cells) {
+        Charset charset = Charset.forName(batch.context().dialect().charset());
+        return rows.stream()
+                .filter(row -> !batch.isMalformed(row) && batch.fieldCount(row) > field)
+                .mapToObj(row -> new String(batch.data(), batch.start(column, row), batch.length(column, row), charset))
+                .flatMap(cell -> amount(cell, column, cells).stream())
+                .map(amount -> new Held(1, amount))
+                .reduce(Held.NOTHING, Held::plus);
     }
 
     private static boolean isEdited(SliceBatch batch, Column column) {

@@ -12,6 +12,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.contract.store.ApplyContracts;
+import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.storage.CountingFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
@@ -150,6 +151,11 @@ public final class DirectJob implements AutoCloseable {
                         claims.lines(version.stored().file()),
                         claims.summary(version.stored().file())))
                 .toList();
+    }
+
+    /** What the rejected rows of a file hold. */
+    public UnstoredRows unstored(CountingFile file) {
+        return claims.unstored(file.version().stored().file());
     }
 
     @Override

@@ -4,8 +4,10 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.rows.RowSummary;
+import io.landfall.engine.layout.Findings;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.storage.FileResult;
 import io.landfall.engine.storage.RowLines;
@@ -54,6 +56,7 @@ final class ProcessClaims implements AutoCloseable {
     private final Queue<StoreSplit> idle = new ConcurrentLinkedQueue<>();
     private final Map<String, RowLines> lines = new HashMap<>();
     private final Map<String, RowSummary> summaries = new HashMap<>();
+    private final Map<String, UnstoredRows> unstored = new HashMap<>();
 
     ProcessClaims(JobSettings settings, JobContracts contracts, Hdfs hdfs, ExecutorService threads, Progress progress) {
         this.settings = settings;
@@ -67,6 +70,9 @@ final class ProcessClaims implements AutoCloseable {
 
     private void keepSummary(FileResult file) {
         file.summary().ifPresent(summary -> summaries.put(file.file().key(), summary));
+        file.findings()
+                .flatMap(Findings::unstored)
+                .ifPresent(rows -> unstored.put(file.file().key(), rows));
     }
 
     /** Returns when these claims, and all that follow from them, are closed. */
@@ -195,6 +201,10 @@ final class ProcessClaims implements AutoCloseable {
 
     RowLines lines(FileRef file) {
         return lines.getOrDefault(file.key(), new RowLines());
+    }
+
+    UnstoredRows unstored(FileRef file) {
+        return unstored.getOrDefault(file.key(), UnstoredRows.NONE);
     }
 
     Optional<RowSummary> summary(FileRef file) {

@@ -17,12 +17,15 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.dhatim.fastexcel.StyleSetter;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,12 @@ public final class RowsWorkbook implements Closeable {
     private static final int MAX_BUFFERED_CELLS = 20_000;
     private static final int MAX_BUFFERED_ROWS = 100;
     private static final String HEADER = "FFE8EEF4";
+    private static final String WARNING = "FFB3261E";
+
+    /** In characters: room for the button of a filter, and for separators of thousands. */
+    private static final int MARGIN = 5;
+
+    private static final int MAX_LINE_WIDTH = 70;
 
     /** The end of a cell's format. The library writes formats without XML escapes, so they can't have quotes. */
     private static final String IN_UTC = " \\U\\T\\C";
@@ -100,7 +109,7 @@ public final class RowsWorkbook implements Closeable {
         int row = 0;
         while (rows.next()) {
             if (row == MOST_ROWS) {
-                sheet.finish();
+                finish(sheet, row, columns.length);
                 sheet = sheet(title + " " + ++sheets, columns);
                 row = 0;
             }
@@ -121,8 +130,63 @@ public final class RowsWorkbook implements Closeable {
             }
             all++;
         }
-        sheet.finish();
+        finish(sheet, row, columns.length);
         return all;
+    }
+
+    private static void finish(Worksheet sheet, int rows, int columns) throws IOException {
+        if (columns > 0) {
+            sheet.setAutoFilter(0, 0, rows, columns - 1);
+        }
+        sheet.finish();
+    }
+
+    /** A line of a sheet for people. A cell is a text or a {@link BigDecimal}; a single text may run across all columns. */
+    public record Line(Style style, List<Object> cells) {
+        /** How a line looks. */
+        public enum Style {
+            PLAIN,
+            BOLD,
+            HEADER,
+            WARNING
+        }
+    }
+
+    /** Writes a sheet of lines. A header above a number is aligned with it. */
+    public void sheet(String title, List<Line> lines) throws IOException {
+        Worksheet sheet = workbook.newWorksheet(title);
+        Map<Integer, Integer> widths = new HashMap<>();
+        for (int row = 0; row < lines.size(); row++) {
+            Line line = lines.get(row);
+            List<Object> below = lines.get(Math.min(row + 1, lines.size() - 1)).cells();
+            for (int i = 0; i < line.cells().size(); i++) {
+                Object cell = line.cells().get(i);
+                if (!cell.equals("")) {
+                    write(sheet, row, i, cell, "");
+                }
+                StyleSetter style = styled(sheet.style(row, i), line.style());
+                if (cell instanceof BigDecimal number) {
+                    style.format(integerFormat + (number.scale() > 0 ? "." + "0".repeat(number.scale()) : ""));
+                } else if (i > 0) {
+                    boolean isAboveNumber = i < below.size() && below.get(i) instanceof BigDecimal;
+                    style.horizontalAlignment(line.style() == Line.Style.HEADER && isAboveNumber ? "right" : "left")
+                            .indent(line.style() == Line.Style.HEADER && isAboveNumber ? 0 : 1);
+                }
+                style.set();
+                widths.merge(i, line.cells().size() > 1 ? cell.toString().length() + MARGIN : 0, Math::max);
+            }
+        }
+        widths.forEach((column, width) -> sheet.width(column, Math.min(MAX_LINE_WIDTH, width)));
+        sheet.finish();
+    }
+
+    private static StyleSetter styled(StyleSetter cell, Line.Style style) {
+        return switch (style) {
+            case PLAIN -> cell;
+            case BOLD -> cell.bold();
+            case HEADER -> cell.bold().fillColor(HEADER);
+            case WARNING -> cell.fontColor(WARNING);
+        };
     }
 
     private enum Kind {
@@ -206,7 +270,7 @@ public final class RowsWorkbook implements Closeable {
                     Math.min(
                             40,
                             Math.max(
-                                    columns[i].kind().width, columns[i].header().length() + 2)));
+                                    columns[i].kind().width, columns[i].header().length() + MARGIN)));
             sheet.value(0, i, text(columns[i].header()));
             sheet.style(0, i).bold().fillColor(HEADER).set();
         }

@@ -1,0 +1,117 @@
+package io.landfall.cli.combine;
+
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.history.rows.Figure;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A grid of totals, by columns. Each has a title, its cells and a total. A cell is a text, or a {@link BigDecimal} with the digits
+ * that are shown.
+ */
+record PeriodTotals(List<List<Object>> columns) {
+    private static final int MAX_TITLE_LENGTH = 30;
+
+    /** One grid with a line for each month; for a fixed form, one grid for each month with the form's lines. */
+    static List<PeriodTotals> of(Table table, int maxFigures) {
+        if (TotalRules.of(table.contract()).form().isPresent()
+                && !table.figures().isEmpty()) {
+            return table.months().keySet().stream()
+                    .map(month -> ofLines(table, month))
+                    .toList();
+        }
+        boolean isDated = table.months().keySet().stream().anyMatch(month -> !month.isEmpty());
+        List<String> months = isDated ? List.copyOf(table.months().keySet()) : List.of();
+        List<List<Object>> columns = new ArrayList<>();
+        columns.add(column(
+                isDated ? "Month" : "", months.stream().map(month -> month.isEmpty() ? "no date" : month), "Total"));
+        columns.add(column(
+                "Rows",
+                months.stream().map(month -> BigDecimal.valueOf(table.months().getOrDefault(month, 0L))),
+                BigDecimal.valueOf(table.rows())));
+        table.figures().stream()
+                .limit(maxFigures)
+                .forEach(figure -> columns.add(column(table.contract(), figure, months)));
+        return List.of(new PeriodTotals(columns));
+    }
+
+    private static PeriodTotals ofLines(Table table, String month) {
+        TotalRules rules = TotalRules.of(table.contract());
+        List<String> lines =
+                rules
+                        .form()
+                        .orElseThrow()
+                        .inOrder(table.figures().stream().map(Figure::unit).toList())
+                        .stream()
+                        .map(line -> line.get(0))
+                        .toList();
+        List<List<Object>> columns = new ArrayList<>();
+        columns.add(column(month, lines.stream(), ""));
+        for (Measure measure : rules.measures()) {
+            Map<String, Object> totals = new HashMap<>();
+            for (Figure figure : table.figures()) {
+                BigDecimal total = figure.months().get(month);
+                if (figure.measure().equals(measure) && total != null) {
+                    totals.put(
+                            FixedForm.key(figure.unit()),
+                            number(total, total.stripTrailingZeros().scale()));
+                }
+            }
+            columns.add(column(
+                    UntrustedText.line(table.contract().titleOf(measure.column()), MAX_TITLE_LENGTH),
+                    lines.stream().map(line -> totals.getOrDefault(FixedForm.key(line), "–")),
+                    ""));
+        }
+        return new PeriodTotals(columns);
+    }
+
+    static List<Object> column(DatasetContract contract, Figure figure, List<String> months) {
+        Measure measure = figure.measure();
+        String title = measure.title(UntrustedText.line(contract.titleOf(measure.column()), MAX_TITLE_LENGTH))
+                .english();
+        boolean isBinary = contract.columns().stream()
+                .anyMatch(column ->
+                        column.name().equals(measure.column()) && column.type() instanceof ColumnType.Float64);
+        int digits = figure.months().values().stream()
+                .map(value -> isBinary ? value.stripTrailingZeros() : value)
+                .mapToInt(BigDecimal::scale)
+                .max()
+                .orElse(0);
+        return column(
+                figure.unit().isEmpty() ? title : title + ", " + figure.unit(),
+                months.stream()
+                        .map(month -> Optional.ofNullable(figure.months().get(month))
+                                .map(value -> number(value, digits))
+                                .orElse("")),
+                figure.total().map(value -> number(value, digits)).orElse(""));
+    }
+
+    private static List<Object> column(String title, Stream<?> cells, Object total) {
+        return Stream.<Object>concat(Stream.concat(Stream.of(title), cells), Stream.of(total))
+                .toList();
+    }
+
+    private static Object number(BigDecimal value, int digits) {
+        return value.setScale(Math.max(0, digits), RoundingMode.HALF_UP);
+    }
+
+    /** The number of lines, with the titles and the totals. */
+    int height() {
+        return columns.get(0).size();
+    }
+
+    List<Object> line(int index) {
+        return columns.stream().map(column -> column.get(index)).toList();
+    }
+}

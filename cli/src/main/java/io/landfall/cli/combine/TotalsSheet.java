@@ -1,0 +1,129 @@
+package io.landfall.cli.combine;
+
+import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.Total;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.internal.total.ZoneNames;
+import io.landfall.engine.history.rows.MonthTotals;
+import io.landfall.engine.storage.CountingFile;
+import io.landfall.publish.table.RowsWorkbook.Line;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The last sheet of a workbook: what was understood, the totals by period, what is missing, and each file. */
+final class TotalsSheet {
+    private final Table table;
+    private final Remarks remarks;
+    private final List<Measure> sums;
+    private final List<Line> lines = new ArrayList<>();
+    private final Set<String> listed = new HashSet<>();
+
+    TotalsSheet(Table table, Result result) {
+        TotalRules rules = TotalRules.of(table.contract());
+        this.table = table;
+        this.remarks = result.remarks();
+        this.sums = rules.measures().stream()
+                .filter(measure -> rules.form().isEmpty() && measure.summary() == Measure.Summary.SUM)
+                .toList();
+        Sentences sentences = new Sentences(table);
+        add(Line.Style.BOLD, table.contract().title() + ": " + sentences.size());
+        sentences.understood().forEach(sentence -> add(Line.Style.PLAIN, sentence));
+        rules.zoneOfRows()
+                .ifPresent(zone -> add(Line.Style.PLAIN, ZoneNames.beside(zone).english()));
+        PeriodTotals.of(table, Integer.MAX_VALUE).forEach(this::add);
+        sentences.missing(remarks).ifPresent(missing -> add(Line.Style.WARNING, missing));
+        if (result.hasOpenQuestions()) {
+            add(Line.Style.WARNING, "The result is not final, since a question is open.");
+        }
+        add(Line.Style.PLAIN, "");
+        List<Object> header = new ArrayList<>(List.of("File", "Rows"));
+        sums.forEach(measure -> header.add(table.contract().titleOf(measure.column())));
+        header.addAll(List.of("Rejected rows", "State", "Details"));
+        lines.add(new Line(Line.Style.HEADER, header));
+    }
+
+    private void add(Line.Style style, String text) {
+        lines.add(new Line(style, List.of(text)));
+    }
+
+    private void add(PeriodTotals grid) {
+        add(Line.Style.PLAIN, "");
+        lines.add(new Line(Line.Style.HEADER, grid.line(0)));
+        for (int i = 1; i < grid.height(); i++) {
+            lines.add(new Line(i == grid.height() - 1 ? Line.Style.BOLD : Line.Style.PLAIN, grid.line(i)));
+        }
+    }
+
+    /** Adds a file with the totals of its rows that count. */
+    void add(CountingFile file, MonthTotals totals) {
+        String name = file.version().name();
+        CheckList checks = remarks.checks.getOrDefault(name, new CheckList(List.of()));
+        boolean isAmber = remarks.warnings.containsKey(name);
+        List<Object> cells = new ArrayList<>(List.of(
+                name,
+                BigDecimal.valueOf(totals.rows().values().stream()
+                        .mapToLong(Long::longValue)
+                        .sum())));
+        sums.forEach(measure -> cells.add(sum(measure, totals)));
+        cells.add(BigDecimal.valueOf(file.entry().rows().quarantined()));
+        cells.add(
+                isAmber && checks.failures().isEmpty()
+                        ? "Worth a look"
+                        : checks.title().english());
+        cells.add(Stream.of(
+                        remarks.warnings.getOrDefault(name, ""),
+                        remarks.leftOut.getOrDefault(name, ""),
+                        checks.withoutFailures().english())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; ")));
+        lines.add(new Line(isAmber ? Line.Style.WARNING : Line.Style.PLAIN, cells));
+        listed.add(name);
+    }
+
+    /** A text with each unit, if the table has several. */
+    private Object sum(Measure measure, MonthTotals totals) {
+        Map<String, Total> units = new TreeMap<>();
+        totals.totals().forEach((key, total) -> {
+            if (key.column().equals(measure.column())) {
+                units.merge(key.unit(), total, Total::plus);
+            }
+        });
+        return table.hasOneUnit(measure)
+                ? value(units.values().stream().reduce(Total.NONE, Total::plus))
+                : units.entrySet().stream()
+                        .map(unit -> Summary.text(value(unit.getValue())) + " " + unit.getKey())
+                        .collect(Collectors.joining("; "));
+    }
+
+    private static BigDecimal value(Total total) {
+        return total.value().orElse(BigDecimal.ZERO);
+    }
+
+    /** Ends the list with the files that don't count. */
+    List<Line> finish() {
+        addUncounted(remarks.waiting, "Missing: a question is open", Line.Style.WARNING);
+        addUncounted(remarks.refused, "Missing: can't be read", Line.Style.WARNING);
+        addUncounted(remarks.leftOut, "Not counted", Line.Style.PLAIN);
+        return lines;
+    }
+
+    private void addUncounted(Map<String, String> reasons, String state, Line.Style style) {
+        table.own(reasons).forEach((name, why) -> {
+            if (listed.add(name)) {
+                List<Object> cells = new ArrayList<>(List.of(name));
+                cells.addAll(Collections.nCopies(sums.size() + 2, ""));
+                cells.addAll(List.of(state, why));
+                lines.add(new Line(style, cells));
+            }
+        });
+    }
+}
