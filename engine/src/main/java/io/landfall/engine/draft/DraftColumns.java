@@ -135,6 +135,8 @@ final class DraftColumns {
         List<ColumnDraft> drafts = new ArrayList<>();
         Map<String, Long> headers = frequencies(HeaderKey::tidy);
         Map<String, Long> ends = frequencies(DraftColumns::lastStep);
+        Set<String> taken = new HashSet<>(headers.keySet());
+        columns.values().forEach(column -> taken.addAll(column.aliases));
         boolean hasTime = false;
         boolean hasKey = false;
         int position = 0;
@@ -187,9 +189,7 @@ final class DraftColumns {
                     type.equals("string") ? List.of() : column.nullWords(),
                     isUnclear
                             ? List.of()
-                            : Stream.concat(
-                                            aliases(column.header, first, headers.keySet()).stream(),
-                                            column.aliases.stream())
+                            : Stream.concat(aliases(column.header, first, taken).stream(), column.aliases.stream())
                                     .distinct()
                                     .toList(),
                     column.unpivot,

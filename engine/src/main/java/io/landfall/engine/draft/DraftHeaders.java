@@ -1,17 +1,24 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.dataset.SummedHeaders;
+import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.HeaderHistory;
+import io.landfall.engine.layout.header.HeaderHistory.Field;
 import io.landfall.engine.layout.header.HeaderHistory.Match;
+import io.landfall.engine.layout.header.HeaderHistory.Reason;
 import io.landfall.engine.layout.header.HeaderHistory.Spelling;
 import io.landfall.engine.layout.header.PeriodAbove;
+import io.landfall.engine.layout.header.UnnamedField;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.question.DraftQuestions;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,6 +28,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Decides which fields of several files are one column, and which of its headers the column gets. */
@@ -56,7 +65,8 @@ final class DraftHeaders {
                         .allMatch(table -> table.found().dialect().header().present())) {
             files.stream()
                     .flatMap(file -> file.tables().stream()
-                            .map(table -> new HeaderHistory.File(file.name(), file.dateOfPath(), fields(table))))
+                            .map(table -> new HeaderHistory.File(
+                                    file.name(), file.dateOfPath(), withSums(fields(table), questions.stated()))))
                     .forEach(heads::add);
             joinAsDecided(questions.matches());
             Map<Boolean, List<Match>> doubtful = new TreeMap<>();
@@ -65,11 +75,14 @@ final class DraftHeaders {
                 if (areRuns && !match.mayBeOneChannel()) {
                     continue;
                 }
-                if (match.isEvident() || !match.rivals().isEmpty()) {
+                boolean isGuess = match.reason() == Reason.GUESS;
+                boolean isApart = mayBeTwoMeasures(match) || (isGuess && !endsTotal(match));
+                if (match.reason() == Reason.EVIDENT
+                        || (match.reason() == Reason.NAME && !match.rivals().isEmpty())
+                        || (isGuess && !isApart)) {
                     join(match, questions);
                 } else if (!areDecided(keyOf(match.earlier()), keyOf(match.later()))) {
-                    doubtful.computeIfAbsent(mayBeTwoMeasures(match), any -> new ArrayList<>())
-                            .add(match);
+                    doubtful.computeIfAbsent(isApart, any -> new ArrayList<>()).add(match);
                 }
             }
             doubtful.forEach((apart, matches) -> joinIfConfirmed(matches, apart, questions));
@@ -79,44 +92,107 @@ final class DraftHeaders {
                         .merge(column.header, 1, Integer::sum)));
     }
 
-    /** Where one sender writes a group above a header and another does not, both get the header without the group. A period above is dropped, too. */
+    /**
+     * Where one sender writes a group above a header and another does not, both get the header without the group, unless another
+     * field continues that column as well. A period above is dropped, too.
+     */
     static void dropGroups(List<FileSample> files) {
-        Set<String> plain = new HashSet<>();
+        Map<String, Supplier<Field>> plain = new HashMap<>();
         for (FileSample file : files) {
-            file.found().names().stream()
-                    .filter(file.found().ownNames()::contains)
-                    .forEach(name -> plain.add(HeaderKey.of(name)));
+            FileSample.Table table = file.tables().get(0);
+            table.columns().stream()
+                    .filter(column -> column.field >= 0
+                            && ownName(table, column)
+                                    .equals(table.found().names().get(column.field)))
+                    .forEach(column -> plain.put(HeaderKey.of(column.header), () -> field(table, column)));
         }
         for (FileSample file : files) {
-            for (FileSample.Table table : file.tables()) {
-                Optional<String> period =
-                        PeriodAbove.of(table.found().names(), table.found().ownNames());
-                for (ColumnProfile column : table.columns()) {
-                    String own =
-                            column.field < 0 ? "" : table.found().ownNames().get(column.field);
-                    if (period.isPresent() && column.header.equals(period.get() + " " + own)) {
-                        column.header = own;
-                    } else if (!own.isEmpty()
-                            && !own.equals(column.header)
-                            && plain.contains(HeaderKey.of(own))
-                            && !plain.contains(HeaderKey.of(column.header))) {
-                        column.header = own;
-                    }
+            file.tables().forEach(table -> dropGroups(table, plain));
+        }
+    }
+
+    private static void dropGroups(FileSample.Table table, Map<String, Supplier<Field>> plain) {
+        Optional<String> period =
+                PeriodAbove.of(table.found().names(), table.found().ownNames());
+        for (ColumnProfile column : table.columns()) {
+            String own = ownName(table, column);
+            if (period.isPresent() && column.header.equals(period.get() + " " + own)) {
+                column.header = own;
+            } else if (!own.isEmpty()
+                    && !own.equals(column.header)
+                    && !plain.containsKey(HeaderKey.of(column.header))) {
+                Supplier<Field> known = plain.get(HeaderKey.of(own));
+                if (known != null && !known.get().isContested(field(table, column), unknown(table, plain.keySet()))) {
+                    column.header = own;
                 }
             }
         }
     }
 
-    private static List<HeaderHistory.Field> fields(FileSample.Table table) {
+    private static List<Field> unknown(FileSample.Table table, Set<String> known) {
         return table.columns().stream()
-                .map(column -> new HeaderHistory.Field(
-                        column.header,
-                        ColumnTypes.kind(column),
-                        table.rows().head().stream()
-                                .limit(column.field < 0 ? 0 : VALUES_OF_TABLE)
-                                .map(row -> row.text(column.field))
-                                .toList()))
+                .filter(column -> !known.contains(HeaderKey.of(column.header))
+                        && !known.contains(HeaderKey.of(ownName(table, column))))
+                .map(column -> field(table, column))
                 .toList();
+    }
+
+    private static String ownName(FileSample.Table table, ColumnProfile column) {
+        return column.field < 0 ? "" : table.found().ownNames().get(column.field);
+    }
+
+    /** Asks which field of a file has no name with the advice of another file, whose rows fit the same header. */
+    static Decisions.Asker beside(List<FileSample> files, FileSample file, Decisions.Asker asker) {
+        return question -> {
+            if (question.kind() != Question.Kind.UNNAMED_FIELD
+                    || file.found().names().indexOf("") != 0) {
+                return asker.ask(question);
+            }
+            List<String> names = file.found().names();
+            return asker.ask(files.stream()
+                    .filter(other -> other.rows() > 0 && other.found().names().equals(names.subList(1, names.size())))
+                    .min(Comparator.comparingInt(other -> Math.abs(files.indexOf(other) - files.indexOf(file))))
+                    .map(other -> UnnamedField.advised(
+                            question,
+                            fields(other.tables().get(0)),
+                            fields(file.tables().get(0))))
+                    .orElse(question));
+        };
+    }
+
+    private static List<Field> fields(FileSample.Table table) {
+        return table.columns().stream().map(column -> field(table, column)).toList();
+    }
+
+    private static Field field(FileSample.Table table, ColumnProfile column) {
+        return new Field(
+                column.header,
+                ColumnTypes.kind(column),
+                table.rows().head().stream()
+                        .limit(column.field < 0 ? 0 : VALUES_OF_TABLE)
+                        .map(row -> row.text(column.field))
+                        .toList());
+    }
+
+    /** Marks the numbers that will be added up. */
+    private static List<Field> withSums(List<Field> fields, Stated stated) {
+        Predicate<String> isSummed = header -> stated.sums()
+                .map(sums -> sums.stream().map(HeaderKey::of).anyMatch(HeaderKey.of(header)::equals))
+                .orElseGet(() -> SummedHeaders.isSummed(header));
+        return fields.stream()
+                .map(field -> field.kind() == CellKind.NUMBER && isSummed.test(field.header())
+                        ? new Field(field.header(), field.kind(), field.values(), true)
+                        : field)
+                .toList();
+    }
+
+    /** Whether the earlier header is the first sum of its file, with money before quantities. */
+    private boolean endsTotal(Match match) {
+        List<Field> fields = heads.get(match.earlier().files().get(0)).fields();
+        return fields.stream()
+                .filter(Field::isSummed)
+                .min(Comparator.comparing(field -> SummedHeaders.isQuantity(field.header())))
+                .equals(Optional.of(fields.get(match.earlier().field())));
     }
 
     /** Revenue and cost look alike, too. Numbers are likely renamed only if all files with one header precede those with the other. */
@@ -157,23 +233,29 @@ final class DraftHeaders {
                         .with("earlier", Decisions.shown(match.earlier().header()))
                         .with("later", Decisions.shown(match.later().header())))
                 .toList();
-        if (questions
-                .settle(DraftQuestions.renamed(matches.size(), pairs, areLikelyApart))
-                .equals(DraftQuestions.YES)) {
-            matches.forEach(match -> join(match, questions));
+        String answer = questions.settle(DraftQuestions.renamed(matches.size(), pairs, areLikelyApart));
+        for (Match match : matches) {
+            if (answer.equals(ColumnChoices.EACH_ALONE)) {
+                joinIfConfirmed(List.of(match), areLikelyApart, questions);
+            } else if (answer.equals(DraftQuestions.YES) && canJoin(keyOf(match.earlier()), keyOf(match.later()))) {
+                merge(keyOf(match.earlier()), keyOf(match.later()));
+            }
         }
     }
 
-    /** Among several new headers that are as similar, a person chooses. */
+    /** Among several new headers that are as similar, a person chooses. So it is with a guess, which is not recommended. */
     private void join(Match match, Questions questions) {
         List<Spelling> candidates = Stream.concat(Stream.of(match.later()), match.rivals().stream())
                 .filter(later -> canJoin(keyOf(match.earlier()), keyOf(later)))
+                .limit(MAX_NAMED)
                 .toList();
-        int chosen = candidates.size() < 2
+        boolean isGuess = match.reason() == Reason.GUESS;
+        Question question = DraftQuestions.continued(
+                match.earlier().header(),
+                candidates.stream().map(Spelling::header).toList());
+        int chosen = candidates.size() < (isGuess ? 1 : 2)
                 ? 0
-                : Integer.parseInt(questions.settle(DraftQuestions.continued(
-                        match.earlier().header(),
-                        candidates.stream().map(Spelling::header).toList())));
+                : Integer.parseInt(questions.settle(isGuess ? question.withoutRecommendation() : question));
         if (chosen < candidates.size()) {
             merge(keyOf(match.earlier()), keyOf(candidates.get(chosen)));
         }

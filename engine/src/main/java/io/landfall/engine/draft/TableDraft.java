@@ -106,7 +106,7 @@ final class TableDraft {
     /** The first table decides whether periods become rows. */
     private static List<FileSample> answered(List<FileSample> samples, DraftAsker asker, Questions questions)
             throws IOException {
-        FileSample lead = samples.get(0).answered(asker, false);
+        FileSample lead = samples.get(0).answered(DraftHeaders.beside(samples, samples.get(0), asker), false);
         List<String> periods = FileSample.periods(lead.found()).stream()
                 .map(lead.found().names()::get)
                 .toList();
@@ -118,7 +118,10 @@ final class TableDraft {
                         .equals(DraftQuestions.YES);
         List<FileSample> files = new ArrayList<>();
         for (FileSample sample : samples) {
-            files.add(files.isEmpty() && !unpivots ? lead : sample.answered(asker, unpivots));
+            files.add(
+                    files.isEmpty() && !unpivots
+                            ? lead
+                            : sample.answered(DraftHeaders.beside(samples, sample, asker), unpivots));
         }
         return files;
     }

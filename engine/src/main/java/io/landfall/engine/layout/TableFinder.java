@@ -110,7 +110,7 @@ public final class TableFinder {
     }
 
     private Columns match(Frame found, List<Integer> onSheet) throws IOException {
-        Frame frame = found;
+        Frame frame = ColumnMatch.withGroups(found, contract, names, decisions);
         int[] columnOfField =
                 names.matchWithPositions(frame.names(), decisions.policy().neverWaits() || isInPlace(frame.names()));
         CrossTable.match(contract, frame, columnOfField);

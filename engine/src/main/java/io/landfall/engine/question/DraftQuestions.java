@@ -34,7 +34,11 @@ public final class DraftQuestions {
     /** Whether headers were renamed. Proposals store answers by their places, so the order is fixed. */
     public static Question renamed(int count, List<Message> pairs, boolean areLikelyApart) {
         Message text = Message.of("draft.renamed").with("count", count).with("pairs", pairs);
-        return yesOrNo(Kind.COLUMN, text, Message.of("draft.renamed.yes"), Message.of("draft.renamed.no"))
+        Question question = yesOrNo(Kind.COLUMN, text, Message.of("draft.renamed.yes"), Message.of("draft.renamed.no"));
+        return question.withChoices(Stream.concat(
+                                question.choices().stream(),
+                                Stream.of(HeaderQuestions.eachAlone()).filter(any -> count > 1))
+                        .toList())
                 .recommending(areLikelyApart ? 1 : 0);
     }
 

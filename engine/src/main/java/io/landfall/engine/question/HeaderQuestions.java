@@ -1,6 +1,7 @@
 package io.landfall.engine.question;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
@@ -79,6 +80,11 @@ public final class HeaderQuestions {
         return mayBeAbsent
                 ? entry.choice(ABSENT, Message.of("question.column.absent")).question()
                 : entry.orRefuse();
+    }
+
+    /** The answer to a question about several renames that asks about each of them. */
+    public static Choice eachAlone() {
+        return new Choice(ColumnChoices.EACH_ALONE, Message.of("question.columns.each"));
     }
 
     /** About all changed columns at once. Each of the {@code matches} settles them all; the likeliest is first. */

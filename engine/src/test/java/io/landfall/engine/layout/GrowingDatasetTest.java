@@ -6,6 +6,7 @@ import static io.landfall.engine.layout.Sales.HEADER;
 import static io.landfall.engine.layout.Sales.ROWS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.ColumnChoices;
@@ -15,7 +16,9 @@ import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.layout.decision.Surroundings;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.source.BytesOriginal;
+import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -209,6 +212,78 @@ class GrowingDatasetTest {
         assertThat(renames(question, 0)).containsExactly("Sold Pieces = pieces", "Sold Amount = amount");
         assertThat(renames(question, 1)).containsExactly("Returned Pieces = pieces", "Returned Amount = amount");
         assertThat(Reading.answered(SERIES, text, 1).rows()).containsExactly("2025-03-01|North|1|2.50");
+    }
+
+    private static Question question(DatasetContract contract, String text, Map<String, String> answers) {
+        Map<String, List<String>> stored = Map.of(
+                "day", List.of("2025-02-03", "2025-02-04"),
+                "shop", List.of("0310", "0420"),
+                "pieces", List.of("3", "4"),
+                "amount", List.of("610.00", "745.50"));
+        return catchThrowableOfType(
+                        UnreadableFileException.class,
+                        () -> new InspectContent(
+                                        contract, Long.MAX_VALUE, answers, new Surroundings(day -> false, () -> stored))
+                                .inspect(new BytesOriginal(Reading.utf8(text))))
+                .question()
+                .orElseThrow();
+    }
+
+    @Test
+    void asksAboutCodesThatGotAnotherNameAndPlace() {
+        String text = "Day,Pieces,Amount,Outlet,Van\n2025-03-01,3,650,0420,red\n2025-03-02,4,700,0310,blue\n";
+        assertThat(renames(question(SERIES, text, Map.of()), 0)).containsExactly("Outlet = shop");
+    }
+
+    @Test
+    void asksAboutEachRenameAloneOnRequest() throws IOException {
+        String text = "Day,Shops,Peices,Amount\n2025-03-01,North,3,10.50\n";
+        Question all = Reading.question(SERIES, text);
+        assertThat(all.choices()).extracting(Question.Choice::value).endsWith("each", Question.REFUSE);
+
+        Map<String, String> answers = new HashMap<>(Map.of(all.id(), "each"));
+        for (int n = 0; n < 2; n++) {
+            Question one = question(SERIES, text, answers);
+            answers.put(one.id(), one.subject().equals("shop") ? "header:Shops" : "absent");
+        }
+        assertThat(Reading.of(SERIES, Reading.utf8(text), answers).rows()).containsExactly("2025-03-01|North||10.50");
+    }
+
+    @Test
+    void followsATotalThatMovedAndRecommendsNothingIfItsValuesDoNotContinue() {
+        String text = "Day,Takings,Shop,Pieces,Van\n2025-03-01,%s,0310,3,red\n";
+        assertThat(renames(question(SERIES, text.formatted("655"), Map.of()), 0))
+                .containsExactly("Takings = amount");
+
+        Question open = question(SERIES, text.formatted("65500"), Map.of());
+        assertThat(open.recommendsNone()).isTrue();
+        assertThat(renames(open, 1)).containsExactly("Takings = amount");
+    }
+
+    @Test
+    void doesNotTakeANameBelowAGroupWhoseValuesAreElsewhere() throws IOException {
+        String text = """
+                Day,Shop,Pieces,Sold,,Rebates,
+                ,,,Net amount,Bags,Amount,Cases
+                2025-03-01,0310,3,640.50,2,4.00,1
+                """;
+        Question question = question(SERIES, text, Map.of());
+        assertThat(renames(question, 0)).containsExactly("Sold Net amount = amount");
+        assertThat(Reading.of(
+                                SERIES,
+                                Reading.utf8(text),
+                                Map.of(question.id(), question.choices().get(0).value()))
+                        .rows())
+                .containsExactly("2025-03-01|0310|3|640.50");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {"1,2025-03-01,0310,3,640.50;0", "2025-03-01,0310,3,640.50,777;1", "2025-03-01,0310,3,640,50;-1"})
+    void recommendsThePlaceOfAFieldWithoutANameByTheValues(String row, int recommended) {
+        assertThat(question(SERIES, HEADER + (row + "\n").repeat(2), Map.of()).recommendation())
+                .isEqualTo(recommended);
     }
 
     @Test

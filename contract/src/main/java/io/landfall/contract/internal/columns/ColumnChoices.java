@@ -18,6 +18,9 @@ public record ColumnChoices(List<Header> headers) {
     /** The header is left out of all files. */
     public static final String LEAVE_OUT = "-";
 
+    /** The answer that has no matches, and asks for a question about each column. */
+    public static final String EACH_ALONE = "each";
+
     /** Copies the list. */
     public ColumnChoices {
         headers = List.copyOf(headers);

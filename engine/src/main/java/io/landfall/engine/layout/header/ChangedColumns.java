@@ -31,7 +31,7 @@ final class ChangedColumns {
     private final List<Integer> unknown;
     private final Map<String, List<String>> stored;
 
-    /** For some missing columns their likely field, and one that is as likely. */
+    /** For some missing columns their likely field, and one that is as likely or only guessed. */
     private final Map<Integer, Integer> proposed = new TreeMap<>();
 
     private final Map<Integer, Integer> rivals = new TreeMap<>();
@@ -75,19 +75,26 @@ final class ChangedColumns {
             if (missing.contains(column)
                     && unknown.contains(match.later().field())
                     && (!isRun || match.mayBeOneChannel())) {
+                if (match.reason() == HeaderHistory.Reason.GUESS) {
+                    rivals.put(column, match.later().field());
+                    continue;
+                }
                 proposed.put(column, match.later().field());
                 match.rivals().stream().findFirst().ifPresent(rival -> rivals.put(column, rival.field()));
-                similarNames += match.reason() == HeaderHistory.Reason.NAME ? 1 : 0;
+                similarNames += match.reason().isByName() ? 1 : 0;
             }
         }
     }
 
     private Field asStored(int index) {
         Column column = contract.columns().get(index);
-        return new Field(
-                column.source(),
-                isGone(index) ? CellKind.EMPTY : CellKind.of(column.type()),
-                stored.getOrDefault(column.name(), List.of()));
+        return isGone(index)
+                ? new Field(column.source(), List.of())
+                : Field.of(
+                        column,
+                        stored,
+                        DoubtPolicy.of(contract).grows()
+                                && contract.overview().sums().contains(column.name()));
     }
 
     /** Stands for a column that is no part of the change, and only marks the places of the others. */
@@ -112,18 +119,19 @@ final class ChangedColumns {
     }
 
     private boolean isOfKind(int column, int field) {
-        return fields.get(field).kind()
-                == CellKind.of(contract.columns().get(column).type());
+        CellKind kind = CellKind.of(contract.columns().get(column).type());
+        return fields.get(field).kind() == kind
+                || (kind == CellKind.TEXT && Likeness.ofValues(asStored(column), fields.get(field)).weight > 0);
     }
 
     /** Whether a column may have got another name. Otherwise columns just come and go. */
-    boolean isDoubtful() {
-        return !proposed.isEmpty()
-                || missing.stream()
-                        .anyMatch(column -> isMandatory(column)
-                                || (!isRun
-                                        && !isGone(column)
-                                        && unknown.stream().anyMatch(field -> isOfKind(column, field))));
+    boolean mayBeRenamed(int column) {
+        return isLikelyRenamed(column)
+                || (!isRun && !isGone(column) && unknown.stream().anyMatch(field -> isOfKind(column, field)));
+    }
+
+    boolean isLikelyRenamed(int column) {
+        return proposed.containsKey(column) || isMandatory(column);
     }
 
     private boolean isGone(int column) {
@@ -148,15 +156,26 @@ final class ChangedColumns {
         if (!second.equals(likely)) {
             choices.add(choice("other", second));
         }
-        if (!likely.isEmpty() && missing.stream().noneMatch(this::isMandatory)) {
+        boolean hasSeveral = second.size() > 1;
+        // An event has room for four answers. Those for single columns can keep all of them apart, too.
+        if (!likely.isEmpty() && missing.stream().noneMatch(this::isMandatory) && !(hasSeveral && choices.size() > 1)) {
             choices.add(choice("apart", Map.of()));
+        }
+        if (hasSeveral) {
+            choices.add(HeaderQuestions.eachAlone());
         }
         List<String> absent = missing.stream()
                 .filter(column -> !isGone(column) || likely.containsKey(column))
                 .map(column -> contract.columns().get(column).source())
                 .toList();
-        return HeaderQuestions.columns(
+        Question question = HeaderQuestions.columns(
                 scope, quoted(absent), quoted(unknown.stream().map(this::header).toList()), choices);
+        boolean maySplitTotal = contract.overview()
+                .total()
+                .map(contract::indexOf)
+                .filter(total -> rivals.containsKey(total) && !likely.containsKey(total))
+                .isPresent();
+        return maySplitTotal ? question.withoutRecommendation() : question;
     }
 
     /**

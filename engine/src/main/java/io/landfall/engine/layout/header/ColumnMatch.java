@@ -10,6 +10,7 @@ import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.header.HeaderHistory.Field;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
@@ -70,6 +71,46 @@ public final class ColumnMatch {
     }
 
     /**
+     * The frame with the groups that {@link ColumnNames} has dropped from its names, if a new field continues one of these columns as
+     * well: {@code Amount} may have become {@code Sales / Total}, and not {@code Refunds / Amount}.
+     */
+    public static Frame withGroups(Frame frame, DatasetContract contract, ColumnNames names, Decisions decisions) {
+        if (frame.header().size() < 2
+                || !DoubtPolicy.of(contract).grows()
+                || contract.reading().unpivot().isPresent()
+                || PeriodAbove.of(frame).isPresent()) {
+            return frame;
+        }
+        Frame written = frame.withNames(
+                Frame.of(frame.header(), 0, frame.header().size()).names());
+        if (written.names().size() != frame.names().size() || written.names().equals(frame.names())) {
+            return frame;
+        }
+        int[] columns = names.match(frame.names());
+        List<Integer> unknown = new ColumnMatch(contract, names, frame, columns, decisions, List.of()).unknown();
+        if (unknown.isEmpty() || decisions.isAnswered(idOfAll(written))) {
+            return unknown.isEmpty() ? frame : written;
+        }
+        List<Field> fields = HeaderHistory.fields(written.names(), frame.below());
+        List<Field> others = unknown.stream().map(fields::get).toList();
+        Map<String, List<String>> stored = decisions.surroundings().stored().get();
+        boolean isContested = IntStream.range(0, columns.length)
+                .filter(field -> columns[field] >= 0
+                        && !fields.get(field).header().equals(frame.names().get(field)))
+                .anyMatch(field -> Field.of(contract.columns().get(columns[field]), stored, false)
+                        .isContested(fields.get(field), others));
+        return isContested ? written : frame;
+    }
+
+    private static String idOfAll(Frame frame) {
+        return Question.Kind.COLUMN.topic("") + "@" + frame.scope();
+    }
+
+    private String idOf(int column) {
+        return Question.Kind.COLUMN.topic(contract.columns().get(column).name()) + "@" + frame.scope();
+    }
+
+    /**
      * Asks about new names, and applies the contract's rules for missing and unknown columns.
      *
      * @param hasSchema false for JSON, where a column without values has no key
@@ -120,14 +161,13 @@ public final class ColumnMatch {
 
     /** False if this is another table, which release 1.0 sealed all the same. */
     private boolean findNewNames() throws UnreadableFileException {
-        boolean isOneQuestion = DoubtPolicy.of(contract).grows() && !hasSingleAnswers();
-        Optional<ColumnChoices> answer = isOneQuestion
-                ? decisions
-                        .take(Question.Kind.COLUMN.topic("") + "@" + frame.scope())
-                        .flatMap(ColumnChoices::parse)
-                : Optional.empty();
-        if (answer.isPresent()) {
-            apply(answer.get());
+        boolean grows = DoubtPolicy.of(contract).grows();
+        Optional<String> answer = grows ? decisions.take(idOfAll(frame)) : Optional.empty();
+        boolean isEachAlone = answer.equals(Optional.of(ColumnChoices.EACH_ALONE));
+        boolean isOneQuestion = grows && (isEachAlone || !hasSingleAnswers());
+        Optional<ColumnChoices> chosen = answer.filter(any -> isOneQuestion).flatMap(ColumnChoices::parse);
+        if (chosen.isPresent()) {
+            apply(chosen.get());
             return true;
         }
         List<Integer> missing = missing();
@@ -143,6 +183,10 @@ public final class ColumnMatch {
                 missing,
                 isOneQuestion && !named.isEmpty() ? named : unknown(),
                 isOneQuestion ? decisions.surroundings().stored().get() : Map.of());
+        if (isEachAlone) {
+            askForEach(missing, changes, true);
+            return true;
+        }
         int similar = isOneQuestion ? changes.similarNames() : 0;
         int found = names.inFile().size() - missing.size() + similar;
         boolean sharesChannels = changes.isRun() && found > 1;
@@ -150,10 +194,13 @@ public final class ColumnMatch {
             return refuse();
         }
         if (!isOneQuestion || (named.isEmpty() && !changes.isRun())) {
-            askForEach(missing, changes);
-        } else if (changes.isDoubtful()) {
-            apply(ColumnChoices.parse(decisions.decide(changes.question(frame.scope())))
-                    .orElseThrow());
+            askForEach(missing, changes, false);
+        } else if (missing.stream().anyMatch(changes::mayBeRenamed)) {
+            String value = decisions.decide(changes.question(frame.scope()));
+            if (value.equals(ColumnChoices.EACH_ALONE)) {
+                askForEach(missing, changes, true);
+            }
+            ColumnChoices.parse(value).ifPresent(this::apply);
         }
         return true;
     }
@@ -167,10 +214,7 @@ public final class ColumnMatch {
 
     /** Whether someone answered for single columns of this header, before the contract had a series. */
     private boolean hasSingleAnswers() {
-        return missing().stream()
-                .map(column -> Question.Kind.COLUMN.topic(
-                                contract.columns().get(column).name()) + "@" + frame.scope())
-                .anyMatch(decisions::isAnswered);
+        return missing().stream().map(this::idOf).anyMatch(decisions::isAnswered);
     }
 
     private boolean hasOwnName(int field) {
@@ -188,16 +232,19 @@ public final class ColumnMatch {
         }
     }
 
-    private void askForEach(List<Integer> missing, ChangedColumns changes) throws UnreadableFileException {
+    /** Asks about one column at a time. If a person wanted that, only about those that may be renamed. */
+    private void askForEach(List<Integer> missing, ChangedColumns changes, boolean isWanted)
+            throws UnreadableFileException {
         List<Integer> fields = unknown();
         for (int column : missing.stream()
+                .filter(column -> !isWanted || changes.mayBeRenamed(column) || decisions.isAnswered(idOf(column)))
                 .sorted(Comparator.comparingInt(column -> -fields.stream()
                         .mapToInt(field -> changes.likeness(column, field))
                         .max()
                         .orElse(0)))
-                .limit(MAX_QUESTIONS)
+                .limit(isWanted ? MAX_COMPARED : MAX_QUESTIONS)
                 .toList()) {
-            askForNewName(column, changes);
+            askForNewName(column, changes, !isWanted || changes.isLikelyRenamed(column));
         }
     }
 
@@ -285,28 +332,32 @@ public final class ColumnMatch {
                 .toList();
     }
 
-    private void askForNewName(int index, ChangedColumns changes) throws UnreadableFileException {
+    /** An answer stays among the choices, whatever the stored values are by now. */
+    private void askForNewName(int index, ChangedColumns changes, boolean isLikely) throws UnreadableFileException {
         Column column = contract.columns().get(index);
+        String answer = decisions.take(idOf(index)).orElse("");
         List<Integer> fields = unknown().stream()
-                .sorted(Comparator.comparingInt(field -> -changes.likeness(index, field)))
+                .sorted(Comparator.comparing((Integer field) -> !valueOf(field).equals(answer))
+                        .thenComparingInt(field -> -changes.likeness(index, field)))
                 .limit(2)
                 .toList();
         if (fields.isEmpty()) {
             return;
         }
         Map<String, Message> candidates = new LinkedHashMap<>();
-        for (int field : fields) {
-            String value =
-                    hasOwnName(field) ? Question.HEADER_PREFIX + frame.names().get(field) : "field:" + (field + 1);
-            candidates.put(value, called(field));
-        }
+        fields.forEach(field -> candidates.put(valueOf(field), called(field)));
         boolean mayBeAbsent = column.presence() != Column.Presence.MANDATORY
                 || decisions.policy().neverWaits();
-        Question question = HeaderQuestions.column(frame.scope(), column, candidates, mayBeAbsent);
+        Question question = HeaderQuestions.column(frame.scope(), column, candidates, mayBeAbsent)
+                .recommending(isLikely ? 0 : fields.size());
         int chosen = List.copyOf(candidates.keySet()).indexOf(decisions.decide(question, HeaderQuestions.ABSENT));
         if (chosen >= 0) {
             columnOfField[fields.get(chosen)] = index;
         }
+    }
+
+    private String valueOf(int field) {
+        return hasOwnName(field) ? Question.HEADER_PREFIX + frame.names().get(field) : "field:" + (field + 1);
     }
 
     private void checkUnits() throws UnreadableFileException {

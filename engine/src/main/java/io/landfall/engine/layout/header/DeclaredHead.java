@@ -60,8 +60,7 @@ public final class DeclaredHead {
         }
         Frame frame = decisions.policy().neverWaits()
                 ? head.frame()
-                : UnnamedField.settle(
-                        head.frame(), isOpen(Question.Kind.UNNAMED_FIELD) ? List.of() : contract.columns(), decisions);
+                : UnnamedField.settle(head.frame(), contract.columns(), isOpen(Question.Kind.UNNAMED_FIELD), decisions);
         if (isOpen(Question.Kind.HEADER) && csv.header().present()) {
             frame = confirmed(frame, TextHead.rows(head.text().grid(1)));
         }

@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.header;
 
+import io.landfall.contract.dataset.Column;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.value.Vocabulary;
@@ -10,22 +11,23 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The headers of several files against time, with the likely renames among them. Two headers are a likely rename if no file has
- * both, and their names or their values are similar. All other columns just come and go.
+ * The one matcher of columns: the headers of several files against time, with the likely renames among them. Each pair of headers
+ * that no file has both is scored by its {@link Likeness}, and the best pairs that don't exclude each other are taken. All other
+ * columns just come and go.
  */
 public final class HeaderHistory {
-    /** Values that are kept of a spelling. */
+    /** Rows that are compared of a file. */
     private static final int MAX_VALUES = 200;
+
+    /** A column that ends is compared by so many of its last files, and one that begins by its first. */
+    private static final int NEIGHBOURS = 3;
 
     /** Each pair of headers that come or go is compared, so no rename is proposed among more than this. */
     private static final int MAX_CHANGING = 1_000;
@@ -34,22 +36,47 @@ public final class HeaderHistory {
     private final List<Track> tracks = new ArrayList<>();
     private final List<List<Track>> tracksOfFile = new ArrayList<>();
     private final List<Match> matches = new ArrayList<>();
+    private final Map<Track, List<Pair>> pairsOfTrack = new HashMap<>();
+    private final Map<List<Integer>, Boolean> reordered = new HashMap<>();
 
     /**
      * A field of a file.
      *
      * @param kind what its values are like; {@link CellKind#EMPTY} if nothing is known
      * @param values some of them, as written
+     * @param isSummed whether its column is added up
      */
-    public record Field(String header, CellKind kind, List<String> values) {
+    public record Field(String header, CellKind kind, List<String> values, boolean isSummed) {
         /** Copies the list. */
         public Field {
             values = List.copyOf(values);
         }
 
+        /** One that is not added up. */
+        public Field(String header, CellKind kind, List<String> values) {
+            this(header, kind, values, false);
+        }
+
         /** With the kind of most of its values. */
         public Field(String header, List<String> values) {
             this(header, SimilarValues.kindOf(values), values);
+        }
+
+        /** A column with its values in a stored file, by the names of columns. */
+        static Field of(Column column, Map<String, List<String>> stored, boolean isSummed) {
+            return new Field(
+                    column.source(),
+                    CellKind.of(column.type()),
+                    stored.getOrDefault(column.name(), List.of()),
+                    isSummed);
+        }
+
+        /** Whether one of some other fields continues this column as well as the field that has its name below a group. */
+        public boolean isContested(Field named, List<Field> others) {
+            int own = Likeness.MORE_WORDS.weight + Likeness.ofValues(this, named).weight;
+            return others.stream()
+                    .anyMatch(other ->
+                            Likeness.ofWords(this, other).weight + Likeness.ofValues(this, other).weight >= own);
         }
     }
 
@@ -74,22 +101,29 @@ public final class HeaderHistory {
      */
     public record Spelling(String header, List<Integer> files, int field) {}
 
-    /** Why two spellings are likely one column. */
+    /** Why two spellings may be one column. */
     public enum Reason {
+        /** The same words, or abbreviations of them. */
+        EVIDENT,
         NAME,
-        VALUES
+        VALUES,
+        /** Too little speaks for it. But one of them is added up, and must not be split without a question. */
+        GUESS;
+
+        boolean isByName() {
+            return this == EVIDENT || this == NAME;
+        }
     }
 
     /**
-     * A likely rename.
+     * A possible rename.
      *
-     * @param isEvident whether the two have the same words, or abbreviations of them
-     * @param rivals headers beside the later one whose names are as similar, so that a person should choose
+     * @param rivals headers beside the later one that fit about as well, so that a person should choose
      */
-    public record Match(Spelling earlier, Spelling later, Reason reason, boolean isEvident, List<Spelling> rivals) {
+    public record Match(Spelling earlier, Spelling later, Reason reason, List<Spelling> rivals) {
         /** Whether it may be a rename in a recording, whose channels come and go, and have values that look alike. */
         public boolean mayBeOneChannel() {
-            return (reason == Reason.NAME && hasSameMainWords())
+            return (reason.isByName() && hasSameMainWords())
                     || Stream.of(earlier, later).allMatch(name -> Vocabulary.occursIn(Meaning.ELAPSED, name.header()));
         }
 
@@ -101,17 +135,15 @@ public final class HeaderHistory {
 
     /** A spelling while it is compared. */
     private static final class Track {
-        final int number;
         final String header;
         final int field;
         final Optional<Track> left;
         final List<Integer> files = new ArrayList<>();
-        final Set<String> values = new LinkedHashSet<>();
+        final List<Field> fields = new ArrayList<>();
         CellKind kind = CellKind.EMPTY;
         Group group = new Group();
 
-        Track(int number, String header, int field, Optional<Track> left) {
-            this.number = number;
+        Track(String header, int field, Optional<Track> left) {
             this.header = header;
             this.field = field;
             this.left = left;
@@ -119,6 +151,18 @@ public final class HeaderHistory {
 
         Spelling spelling() {
             return new Spelling(header, List.copyOf(files), field);
+        }
+
+        SimilarValues values(boolean atItsEnd) {
+            List<String> values = IntStream.range(0, Math.min(NEIGHBOURS, fields.size()))
+                    .mapToObj(n -> fields.get(atItsEnd ? fields.size() - 1 - n : n))
+                    .flatMap(each -> each.values().stream())
+                    .toList();
+            return new SimilarValues(new Field(header, kind, values));
+        }
+
+        boolean isSummed() {
+            return fields.get(0).isSummed();
         }
 
         boolean meets(Track other) {
@@ -131,7 +175,19 @@ public final class HeaderHistory {
         final BitSet files = new BitSet();
     }
 
-    private record Pair(Track earlier, Track later, int names, boolean values) {
+    private record Pair(Track earlier, Track later, Likeness words, Likeness values) {
+        /** The score without the place. */
+        int evidence() {
+            boolean isSummed = earlier.isSummed() && values.weight > 0 && values != Likeness.PLAUSIBLE;
+            return words.weight + values.weight + (isSummed ? Likeness.SUMMED.weight : 0);
+        }
+
+        boolean maySplitSum() {
+            return (earlier.isSummed() || later.isSummed())
+                    && earlier.kind == CellKind.NUMBER
+                    && later.kind == CellKind.NUMBER;
+        }
+
         int distance() {
             return Math.abs(earlier.field - later.field);
         }
@@ -162,8 +218,14 @@ public final class HeaderHistory {
                 .sorted(Comparator.comparing(file -> files.get(file).date().orElse(LocalDate.MIN)))
                 .forEach(file -> add(file, byKey));
         List<Pair> pairs = pairs();
-        matchNames(pairs);
-        matchValues(pairs);
+        // A match may settle the place or the rivals of a pair that came before it.
+        pairs.forEach(this::takeIfLikely);
+        pairs.forEach(this::takeIfLikely);
+        for (Pair pair : pairs) {
+            if (pair.isOpen() && pair.maySplitSum()) {
+                join(pair, Reason.GUESS);
+            }
+        }
     }
 
     /** Compares the headers of some files. Fields without a header match only each other, in their order. */
@@ -199,7 +261,7 @@ public final class HeaderHistory {
                 .toList();
     }
 
-    /** The proposed renames, the likeliest first. */
+    /** The possible renames, the likeliest first. */
     public List<Match> matches() {
         return List.copyOf(matches);
     }
@@ -211,23 +273,18 @@ public final class HeaderHistory {
             String key = HeaderKey.of(field.header());
             Track track = byKey.computeIfAbsent(key + " " + seen.merge(key, 1, Integer::sum), any -> {
                 Optional<Track> left = ofFile.isEmpty() ? Optional.empty() : Optional.of(ofFile.get(ofFile.size() - 1));
-                tracks.add(new Track(tracks.size(), field.header(), ofFile.size(), left));
+                tracks.add(new Track(field.header(), ofFile.size(), left));
                 return tracks.get(tracks.size() - 1);
             });
             ofFile.add(track);
             track.files.add(file);
             track.group.files.set(file);
             track.kind = track.kind == CellKind.EMPTY ? field.kind() : track.kind;
-            for (int i = 0; i < field.values().size() && track.values.size() < MAX_VALUES; i++) {
-                String value = field.values().get(i).strip();
-                if (!value.isEmpty()) {
-                    track.values.add(value);
-                }
-            }
+            track.fields.add(field);
         }
     }
 
-    /** The pairs that no file has together, and that are similar in any way. */
+    /** The pairs that no file has together, and that may become a match; the best first. */
     private List<Pair> pairs() {
         List<Track> changing = tracks.stream()
                 .filter(track -> track.files.size() < files.size() && !track.header.isBlank())
@@ -237,9 +294,10 @@ public final class HeaderHistory {
         }
         List<SimilarHeader> names =
                 changing.stream().map(track -> new SimilarHeader(track.header)).toList();
-        List<SimilarValues> values = changing.stream()
-                .map(track -> new SimilarValues(track.kind, track.values))
-                .toList();
+        List<SimilarValues> ends =
+                changing.stream().map(track -> track.values(true)).toList();
+        List<SimilarValues> starts =
+                changing.stream().map(track -> track.values(false)).toList();
         List<Pair> pairs = new ArrayList<>();
         for (int later = 1; later < changing.size(); later++) {
             for (int earlier = 0; earlier < later; earlier++) {
@@ -247,77 +305,61 @@ public final class HeaderHistory {
                         || names.get(earlier).contradicts(names.get(later))) {
                     continue;
                 }
-                int byName = names.get(earlier).likeness(names.get(later));
                 Pair pair = new Pair(
                         changing.get(earlier),
                         changing.get(later),
-                        byName == SimilarHeader.SAME_WORDS
-                                        || values.get(earlier).allows(values.get(later))
-                                ? byName
-                                : 0,
-                        values.get(earlier).resembles(values.get(later)));
-                if (pair.names > 0 || pair.values) {
+                        names.get(earlier).likeness(names.get(later)),
+                        ends.get(earlier).likeness(starts.get(later)));
+                if (pair.evidence() + Likeness.IN_PLACE.weight >= Likeness.LIKELY || pair.maySplitSum()) {
                     pairs.add(pair);
+                    Stream.of(pair.earlier, pair.later)
+                            .forEach(track -> pairsOfTrack
+                                    .computeIfAbsent(track, any -> new ArrayList<>())
+                                    .add(pair));
                 }
             }
         }
+        pairs.sort(Comparator.comparingInt((Pair pair) -> -pair.evidence())
+                .thenComparingInt(pair -> -pair.words.weight)
+                .thenComparing(pair -> !isInPlace(pair))
+                .thenComparingInt(Pair::distance));
         return pairs;
     }
 
-    private void matchNames(List<Pair> pairs) {
-        List<Pair> similar = pairs.stream()
-                .filter(pair -> pair.names > 0)
-                .sorted(Comparator.comparingInt((Pair pair) -> -pair.names)
-                        .thenComparing(pair -> !pair.values)
-                        .thenComparingInt(Pair::distance))
-                .toList();
-        for (Pair pair : similar) {
-            if (pair.isOpen()) {
-                join(
-                        pair,
-                        Reason.NAME,
-                        similar.stream()
-                                .filter(other -> other.earlier.number == pair.earlier.number
-                                        && other.names == pair.names
-                                        && other.isOpen()
-                                        && pair.excludes(other))
-                                .map(other -> other.later.spelling())
-                                .toList());
-            }
+    private int score(Pair pair) {
+        return pair.evidence() + (isInPlace(pair) || mayHaveMoved(pair) ? Likeness.IN_PLACE.weight : 0);
+    }
+
+    /** Values alone say something only if no other column has such values. For a sum, the place may decide among these. */
+    private void takeIfLikely(Pair pair) {
+        if (!pair.isOpen() || score(pair) < Likeness.LIKELY) {
+            return;
+        }
+        if (pair.words.weight >= Likeness.ABBREVIATED.weight) {
+            join(pair, pair.values == Likeness.OTHER_SIZE ? Reason.NAME : Reason.EVIDENT);
+        } else if (pair.words != Likeness.NONE) {
+            join(pair, pair.values == Likeness.OTHER_SIZE && pair.maySplitSum() ? Reason.GUESS : Reason.NAME);
+        } else if (Stream.concat(rivals(pair, pair.earlier), rivals(pair, pair.later))
+                .allMatch(rival -> pair.earlier.isSummed() && score(rival) < score(pair))) {
+            join(pair, Reason.VALUES);
         }
     }
 
-    /** Values say something only if no other column has such values. A likeness in kind or size also needs the same place. */
-    private void matchValues(List<Pair> pairs) {
-        List<Pair> similar =
-                pairs.stream().filter(pair -> pair.values && pair.isOpen()).toList();
-        Map<Group, List<Pair>> ofGroup = new HashMap<>();
-        for (Pair pair : similar) {
-            ofGroup.computeIfAbsent(pair.earlier.group, any -> new ArrayList<>())
-                    .add(pair);
-            ofGroup.computeIfAbsent(pair.later.group, any -> new ArrayList<>()).add(pair);
-        }
-        BiPredicate<Pair, Track> isAlone = (pair, track) ->
-                ofGroup.getOrDefault(track.group, List.of()).stream().noneMatch(pair::excludes);
-        List<Pair> clear = similar.stream()
-                .filter(pair -> isAlone.test(pair, pair.earlier) && isAlone.test(pair, pair.later))
-                .toList();
-        for (Pair pair : clear) {
-            if (pair.isOpen() && (isInPlace(pair) || SimilarValues.overlap(pair.earlier.values, pair.later.values))) {
-                join(pair, Reason.VALUES, List.of());
-            }
-        }
-        for (Pair pair : clear) {
-            if (pair.isOpen() && mayHaveMoved(pair)) {
-                join(pair, Reason.VALUES, List.of());
-            }
-        }
+    /** The pairs of a spelling that exclude a pair and are as good. Among equal words, only strong values tell them apart. */
+    private Stream<Pair> rivals(Pair pair, Track track) {
+        int margin = pair.words == Likeness.NONE ? 0 : Likeness.LIKE_VALUES.weight - Likeness.SAME_KIND.weight;
+        return pairsOfTrack.getOrDefault(track, List.of()).stream()
+                .filter(other ->
+                        other.words.weight >= pair.words.weight && other.evidence() >= pair.evidence() - margin)
+                .filter(other -> other.isOpen() && pair.excludes(other));
     }
 
     /** Places say nothing about the only dates of a table, or if its other columns have changed their order. */
     private boolean mayHaveMoved(Pair pair) {
-        List<Track> before = tracksOfFile.get(pair.earlier.files.get(pair.earlier.files.size() - 1));
-        List<Track> after = tracksOfFile.get(pair.later.files.get(0));
+        int last = pair.earlier.files.get(pair.earlier.files.size() - 1);
+        int next = pair.later.files.get(0);
+        List<Track> before = tracksOfFile.get(last);
+        List<Track> after = tracksOfFile.get(next);
         if (pair.earlier.kind == CellKind.TIME
                 && Stream.concat(before.stream(), after.stream())
                                 .filter(track -> track.kind == CellKind.TIME || track.kind == CellKind.EMPTY)
@@ -325,13 +367,13 @@ public final class HeaderHistory {
                         == 2) {
             return true;
         }
-        List<Group> one = before.stream().map(track -> track.group).toList();
-        List<Group> other = after.stream().map(track -> track.group).toList();
-        return one.size() == other.size()
-                && !one.stream()
-                        .filter(other::contains)
-                        .toList()
-                        .equals(other.stream().filter(one::contains).toList());
+        return before.size() == after.size()
+                && reordered.computeIfAbsent(
+                        List.of(last, next),
+                        any -> !before.stream()
+                                .filter(after::contains)
+                                .toList()
+                                .equals(after.stream().filter(before::contains).toList()));
     }
 
     private static boolean isInPlace(Pair pair) {
@@ -339,13 +381,12 @@ public final class HeaderHistory {
                 || pair.earlier.left.map(left -> left.group).equals(pair.later.left.map(left -> left.group));
     }
 
-    private void join(Pair pair, Reason reason, List<Spelling> rivals) {
-        matches.add(new Match(
-                pair.earlier.spelling(),
-                pair.later.spelling(),
-                reason,
-                pair.names >= SimilarHeader.ABBREVIATED,
-                rivals));
+    private void join(Pair pair, Reason reason) {
+        List<Spelling> rivals = rivals(pair, pair.earlier)
+                .filter(other -> other.earlier.equals(pair.earlier))
+                .map(other -> other.later.spelling())
+                .toList();
+        matches.add(new Match(pair.earlier.spelling(), pair.later.spelling(), reason, rivals));
         Group kept = pair.earlier.group;
         Group gone = pair.later.group;
         kept.files.or(gone.files);

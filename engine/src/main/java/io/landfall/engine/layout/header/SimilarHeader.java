@@ -12,13 +12,6 @@ import java.util.regex.Pattern;
 
 /** Compares headers word by word. */
 final class SimilarHeader {
-    /** The same words, but for their order, endings and typing errors. */
-    static final int SAME_WORDS = 3;
-
-    static final int ABBREVIATED = 2;
-
-    private static final int MORE_WORDS = 1;
-
     private static final Pattern WORD =
             Pattern.compile("\\d+|\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?[\\p{L}&&[^\\p{Lu}]]+|[%\\p{Sc}]");
 
@@ -75,24 +68,23 @@ final class SimilarHeader {
         return !some.containsAll(others) && !others.containsAll(some);
     }
 
-    /** From 0 for other names to {@link #SAME_WORDS}. */
-    int likeness(SimilarHeader other) {
+    Likeness likeness(SimilarHeader other) {
         List<String> fewer = words.size() <= other.words.size() ? words : other.words;
         List<String> more = words.size() <= other.words.size() ? other.words : words;
         int further = more.size() - fewer.size();
         if (fewer.isEmpty()) {
-            return 0;
+            return Likeness.NONE;
         }
         if (further == 0) {
             return areAmong(fewer, more, SimilarHeader::isSameWord)
-                    ? SAME_WORDS
-                    : areAmong(fewer, more, SimilarHeader::isAbbreviated) ? ABBREVIATED : 0;
+                    ? Likeness.SAME_WORDS
+                    : areAmong(fewer, more, SimilarHeader::isAbbreviated) ? Likeness.ABBREVIATED : Likeness.NONE;
         }
         if (further <= Math.max(MAX_FURTHER_WORDS, fewer.size())
                 && areAmong(fewer, more, SimilarHeader::isAbbreviated)) {
-            return MORE_WORDS;
+            return Likeness.MORE_WORDS;
         }
-        return further == 1 && isSameWord(key, other.key) ? ABBREVIATED : 0;
+        return further == 1 && isSameWord(key, other.key) ? Likeness.ABBREVIATED : Likeness.NONE;
     }
 
     /** Whether neither has a word of its own that could name another measure, as "tax" does. */

@@ -1,10 +1,10 @@
 package io.landfall.engine.layout.header;
 
+import io.landfall.engine.layout.header.HeaderHistory.Field;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.engine.value.WrittenNumber;
-import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -16,25 +16,40 @@ import java.util.stream.Collectors;
 final class SimilarValues {
     private static final int MAX_EXAMINED = 30;
     private static final int MIN_DIGITS = 3;
-    private static final double MAX_RATIO = 3;
+    private static final double MAX_LIKE_RATIO = 3;
+    private static final double MIN_OTHER_RATIO = 20;
 
     private final CellKind kind;
+
+    /** Codes may be text in one file and numbers in another. */
+    private final boolean mayBeCodes;
+
     private final Set<String> distinctive;
     private final boolean isUnknown;
+
+    /** The median of the numbers other than 0; NaN if there are none. */
     private final double size;
 
-    SimilarValues(CellKind kind, Collection<String> values) {
-        this.kind = kind;
+    SimilarValues(Field field) {
+        List<String> values = field.values().stream()
+                .map(String::strip)
+                .filter(value -> !value.isEmpty())
+                .toList();
+        this.kind = field.kind();
+        this.mayBeCodes = kind == CellKind.TEXT
+                ? kindOf(values) == CellKind.NUMBER
+                : values.stream().anyMatch(value -> value.matches("0\\d+"));
         this.distinctive = distinctive(values);
         this.isUnknown = values.isEmpty();
-        List<Double> sizes = values.stream()
+        double[] sizes = values.stream()
                 .limit(MAX_EXAMINED)
-                .flatMap(value -> WrittenNumber.of(value).flatMap(number -> number.value(".")).stream())
-                .map(BigDecimal::abs)
-                .map(BigDecimal::doubleValue)
+                .flatMap(value -> WrittenNumber.of(value).stream())
+                .flatMap(number -> number.value(".").or(() -> number.value(",")).stream())
+                .mapToDouble(number -> number.abs().doubleValue())
+                .filter(number -> number > 0)
                 .sorted()
-                .toList();
-        this.size = sizes.isEmpty() ? 0 : sizes.get(sizes.size() / 2);
+                .toArray();
+        this.size = sizes.length == 0 ? Double.NaN : sizes[sizes.length / 2];
     }
 
     /** The kind of most of the first values. */
@@ -64,39 +79,32 @@ final class SimilarValues {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether half of the values of one are among those of the other, and more than one. */
-    static boolean overlap(Collection<String> some, Collection<String> others) {
-        Set<String> one = distinctive(some);
-        Set<String> other = distinctive(others);
-        return shared(one, other) >= Math.max(2, half(one, other));
-    }
-
-    private static long shared(Set<String> one, Set<String> other) {
-        return one.stream().filter(other::contains).count();
-    }
-
-    private static int half(Set<String> one, Set<String> other) {
-        return (Math.min(one.size(), other.size()) + 1) / 2;
-    }
-
-    /** Whether the values do not speak against a similar name. */
-    boolean allows(SimilarValues other) {
-        return kind == other.kind || kind == CellKind.EMPTY || other.kind == CellKind.EMPTY;
-    }
-
-    /** Times, the same texts, or numbers of the same size. Where only the kind of one is known, that decides. */
-    boolean resembles(SimilarValues other) {
-        if (kind != other.kind || kind == CellKind.EMPTY) {
-            return false;
+    Likeness likeness(SimilarValues other) {
+        long shared = distinctive.stream().filter(other.distinctive::contains).count();
+        int half = (Math.min(distinctive.size(), other.distinctive.size()) + 1) / 2;
+        if (shared >= Math.max(2, half)) {
+            return Likeness.SAME_VALUES;
+        }
+        if (kind == CellKind.EMPTY || other.kind == CellKind.EMPTY) {
+            return Likeness.NONE;
+        }
+        if (kind != other.kind
+                && !((mayBeCodes || other.mayBeCodes) && kind != CellKind.TIME && other.kind != CellKind.TIME)) {
+            return Likeness.OTHER_KIND;
+        }
+        boolean areNumbers = kind == CellKind.NUMBER && other.kind == CellKind.NUMBER;
+        double ratio = Math.max(size / other.size, other.size / size);
+        if (areNumbers && ratio > MIN_OTHER_RATIO) {
+            return Likeness.OTHER_SIZE;
         }
         if ((distinctive.isEmpty() && !isUnknown) || (other.distinctive.isEmpty() && !other.isUnknown)) {
-            return false;
+            return Likeness.SAME_KIND;
         }
-        return isUnknown
-                || other.isUnknown
-                || kind == CellKind.TIME
-                || (kind == CellKind.NUMBER
-                        ? size <= MAX_RATIO * other.size && other.size <= MAX_RATIO * size
-                        : shared(distinctive, other.distinctive) >= half(distinctive, other.distinctive));
+        if (isUnknown || other.isUnknown) {
+            return Likeness.PLAUSIBLE;
+        }
+        return kind == CellKind.TIME || (areNumbers ? ratio <= MAX_LIKE_RATIO : shared >= half)
+                ? Likeness.LIKE_VALUES
+                : Likeness.SAME_KIND;
     }
 }

@@ -78,6 +78,7 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
                         ? given.get().frame()
                         : AlignedColumns.underlined(GuessedHeader.findUnsettled(rows(text.grid(1)), decisions)),
                 List.of(),
+                true,
                 decisions);
     }
 

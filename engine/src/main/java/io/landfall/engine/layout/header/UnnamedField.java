@@ -1,25 +1,36 @@
 package io.landfall.engine.layout.header;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.header.HeaderHistory.Field;
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Handles a header with one name fewer than the rows have values, as R writes it. An unquoted comma looks the same. */
-final class UnnamedField {
+public final class UnnamedField {
     private UnnamedField() {}
 
     /**
      * The frame with an empty name for that field, or the frame itself if nearly no row has one.
      *
-     * @param declared the columns of the contract, which may show the place
+     * @param columns those of the contract, whose values may show the place
+     * @param isOpen whether their positions don't settle it
      */
-    static Frame settle(Frame frame, List<Column> declared, Decisions decisions) throws UnreadableFileException {
+    static Frame settle(Frame frame, List<Column> columns, boolean isOpen, Decisions decisions)
+            throws UnreadableFileException {
+        List<Column> declared = isOpen ? List.of() : columns;
         int width = frame.names().size();
         int widest = frame.below().stream().mapToInt(Row::extent).max().orElse(0);
         // Single words between the rows may mark runs.
@@ -41,12 +52,56 @@ final class UnnamedField {
         boolean isDeclared = declared.size() == width + 1
                 && (declared.get(0).position() == 1 || declared.get(width).position() == width + 1);
         boolean isFirst = isDeclared
-                ? declared.get(0).position() == 1 && !declared.get(0).source().equals(names.get(0))
-                : decisions
-                        .decide(HeaderQuestions.unnamedField(frame.scope(), width))
-                        .equals(HeaderQuestions.FIRST);
+                && declared.get(0).position() == 1
+                && !declared.get(0).source().equals(names.get(0));
+        List<Field> found = HeaderHistory.fields(Collections.nCopies(width + 1, ""), frame.below());
+        List<Field> kinds = known(names, columns, Map.of());
+        if (!isDeclared || (fit(kinds, found, isFirst) < 0 && fit(kinds, found, !isFirst) > 0)) {
+            Question question = advised(
+                    HeaderQuestions.unnamedField(frame.scope(), width),
+                    known(names, columns, decisions.surroundings().stored().get()),
+                    found);
+            isFirst = decisions.decide(question).equals(HeaderQuestions.FIRST);
+        }
         names.add(isFirst ? 0 : width, "");
         return frame.withNames(names);
+    }
+
+    private static List<Field> known(List<String> names, List<Column> columns, Map<String, List<String>> stored) {
+        Map<String, Field> byKey = new HashMap<>();
+        columns.forEach(column -> byKey.putIfAbsent(HeaderKey.of(column.source()), Field.of(column, stored, false)));
+        return names.stream()
+                .map(name -> byKey.getOrDefault(HeaderKey.of(name), new Field(name, List.of())))
+                .toList();
+    }
+
+    /**
+     * The question, recommending the alignment whose values continue those of other files. None is recommended if the values don't
+     * tell, or if a decimal comma may have split a number.
+     *
+     * @param known for each name of the header, what other files have
+     * @param found the fields of the rows, one more
+     */
+    public static Question advised(Question question, List<Field> known, List<Field> found) {
+        int lead = fit(known, found, true) - fit(known, found, false);
+        if (lead > 0 || known.stream().allMatch(field -> field.kind() == CellKind.EMPTY)) {
+            return question;
+        }
+        boolean maySplit = IntStream.range(0, known.size())
+                .anyMatch(at -> known.get(at).kind() == CellKind.NUMBER
+                        && found.get(at).values().stream().allMatch(value -> value.matches("-?\\d+"))
+                        && found.get(at + 1).values().stream().allMatch(value -> value.matches("\\d\\d?")));
+        return lead == 0 || maySplit ? question.withoutRecommendation() : question.recommending(1);
+    }
+
+    /** The sum of the weights of an alignment; -1 if a column contradicts it. A column of text may hold anything. */
+    private static int fit(List<Field> known, List<Field> found, boolean isFirst) {
+        IntSummaryStatistics weights = IntStream.range(0, known.size())
+                .filter(at -> known.get(at).kind() != CellKind.TEXT
+                        || !known.get(at).values().isEmpty())
+                .map(at -> Likeness.ofValues(known.get(at), found.get(isFirst ? at + 1 : at)).weight)
+                .summaryStatistics();
+        return weights.getMin() < 0 ? -1 : (int) weights.getSum();
     }
 
     /** Some banks continue the last text in any number of further fields. */

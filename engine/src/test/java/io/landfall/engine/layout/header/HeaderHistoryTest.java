@@ -138,6 +138,37 @@ class HeaderHistoryTest {
     }
 
     @Test
+    void valuesDecideBetweenSimilarNames() {
+        assertThat(HeaderHistory.of(List.of(
+                                file(1, "Id;Rent", "a;640", "b;720"),
+                                file(2, "Id;Rent rebate;Agreed net rent", "a;4;655", "b;6;731")))
+                        .matches())
+                .singleElement()
+                .satisfies(match -> {
+                    assertThat(match.later().header()).isEqualTo("Agreed net rent");
+                    assertThat(match.rivals()).isEmpty();
+                });
+    }
+
+    @Test
+    void theSameValuesOutweighASimilarName() {
+        assertThat(renames(
+                        file(1, "Id;Port", "a;Riga", "b;Oslo"),
+                        file(2, "Id;Port agent;Harbour", "a;Kim;Oslo", "b;Lee;Riga")))
+                .containsExactly("Port > Harbour");
+    }
+
+    @Test
+    void comparesAColumnByItsLastFiles() {
+        File[] files = IntStream.rangeClosed(1, 9)
+                .mapToObj(month -> file(month, month < 9 ? "Id;Rent" : "Id;Lease", "a;" + (100 << month)))
+                .toArray(File[]::new);
+        files[6] = file(7, "Id;Rent", "a;25000");
+
+        assertThat(renames(files)).containsExactly("Rent > Lease");
+    }
+
+    @Test
     void ordersSpellingsByDate() {
         assertThat(renames(
                         file(3, "Carriers;ID;Note", "Rail;c;x"),

@@ -78,7 +78,7 @@ final class AnswerColumns {
         this.clock = clock;
     }
 
-    /** Whether a command gives such an answer. A refusal, and matches for one file alone, are answers like any other. */
+    /** Whether a command gives such an answer. A refusal, the wish for single questions, and matches for one file alone are answers like any other. */
     static boolean takes(Order order) {
         String question = order.required(Argument.QUESTION);
         String choice = order.required(Argument.CHOICE);
@@ -86,6 +86,7 @@ final class AnswerColumns {
                 || order.isOn(Argument.LASTING)
                 || order.find(Argument.CHANGES).isPresent();
         return !choice.equals(Question.REFUSE)
+                && !choice.equals(ColumnChoices.EACH_ALONE)
                 && (CodeQuestion.hasId(question)
                         ? isForAll || choice.equals(CodeQuestion.TEXT)
                         : isForAll && question.startsWith(Question.Kind.COLUMN.topic("") + "@"));

@@ -1,0 +1,99 @@
+package io.landfall.engine.draft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.layout.Reading;
+import io.landfall.engine.trial.ContractTrial.SourceFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DraftHeadersTest {
+    private final List<SourceFile> files = new ArrayList<>();
+    private final List<Question> asked = new ArrayList<>();
+
+    /** Adds the next month; its rows lack their dates. */
+    private String add(String header, String... rows) {
+        String month = "2025-0" + (files.size() + 1);
+        StringBuilder text = new StringBuilder("Day," + header + "\n");
+        for (int row = 0; row < rows.length; row++) {
+            text.append(month + "-2" + row + "," + rows[row] + "\n");
+        }
+        files.add(Reading.file("hires " + month + ".csv", Reading.utf8(text.toString())));
+        return text.toString();
+    }
+
+    /** Gives these answers to the questions about columns, and then the recommended ones. */
+    private DatasetContract draft(Integer... answers) throws IOException {
+        Iterator<Integer> next = List.of(answers).iterator();
+        Questions questions = question -> {
+            if (question.kind() == Question.Kind.COLUMN) {
+                asked.add(question);
+                if (next.hasNext()) {
+                    return Optional.of(question.choices().get(next.next()));
+                }
+            }
+            return question.recommended();
+        };
+        return FolderDraft.of("Hires", files, questions)
+                .proposals()
+                .get(0)
+                .draft()
+                .contract();
+    }
+
+    @Test
+    void asksAboutEachRenameAloneOnRequest() throws IOException {
+        add("Boat,Pier,Amount", "Gull,East,410", "Tern,West,520");
+        add("Vessel,Quay,Amount", "Gull,East,430", "Tern,West,560");
+
+        assertThat(draft(2, 0, 1).columns())
+                .extracting(Column::source)
+                .containsExactly("Day", "Boat", "Pier", "Amount", "Quay");
+        assertThat(asked).hasSize(3);
+    }
+
+    @Test
+    void followsASumToAnotherNameAndPlace() throws IOException {
+        add("Boat,Pier,Amount", "Gull,East,410", "Tern,West,520");
+        add("Takings,Boat,Pier,Sky", "430,Gull,East,clear", "560,Tern,West,grey");
+
+        assertThat(draft().columns()).extracting(Column::source).doesNotContain("Takings");
+        assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void recommendsNothingIfTheTotalEndsWhereOtherNumbersBegin() throws IOException {
+        add("Boat,Pier,Amount", "Gull,East,410", "Tern,West,520");
+        add("Boat,Pier,Takings", "Gull,East,43000", "Tern,West,56000");
+
+        assertThat(draft(1).columns()).extracting(Column::source).contains("Amount", "Takings");
+        assertThat(asked).singleElement().matches(Question::recommendsNone);
+    }
+
+    @Test
+    void keepsTheGroupOfAHeaderWhoseValuesAreElsewhere() throws IOException {
+        add("Boat,Amount", "Gull,410", "Tern,520", "Swan,480");
+        String stacked = add(
+                "Boat,Hires,,Damage,\n,,Net amount,Trips,Amount,Cases",
+                "Gull,431,12,7,1",
+                "Tern,562,14,9,2",
+                "Swan,475,11,8,1");
+
+        assertThat(Reading.of(draft(), stacked).rows().get(0)).startsWith("2025-02-20|Gull|431");
+    }
+
+    @Test
+    void placesAFieldWithoutANameByTheOtherFiles() throws IOException {
+        String wider = add("Boat,Amount", "Gull,431,900", "Tern,562,900", "Swan,475,900");
+        add("Boat,Amount", "Gull,410", "Tern,520", "Swan,480");
+
+        assertThat(Reading.of(draft(), wider).rows().get(0)).startsWith("2025-01-20|Gull|431");
+    }
+}
