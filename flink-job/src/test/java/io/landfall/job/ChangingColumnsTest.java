@@ -19,6 +19,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.engine.storage.JoinParts;
@@ -226,6 +227,31 @@ class ChangingColumnsTest {
                 .isEmpty();
         assertThat(job.contract(DATASET).reading().aliases().values()).allMatch(List::isEmpty);
         assertThat(status("mar.csv")).isEqualTo(FileStatus.WAITS);
+    }
+
+    @Test
+    void takesOneOfTwoRenamesAfterAskingAboutEach() throws Exception {
+        start(SERIES);
+        send("feb.csv", "Day,Tools,Depots,Fee\n2026-02-05,Saw,4,200\n");
+
+        answer("feb.csv", 2);
+        assertThat(entry("feb.csv").question().orElseThrow().subject()).isEqualTo("tool");
+        answer("feb.csv", 0);
+        answer("feb.csv", 1);
+
+        assertThat(rows("\"Tool\", \"Depot\" IS NULL, \"Depots\" IS NULL"))
+                .containsExactly("Drill|false|true", "Saw|true|false");
+    }
+
+    @Test
+    void listsTheCheckOfColumnsOnceThereAreFilesToCompareWith() throws Exception {
+        start(SERIES);
+        for (int month = 2; month <= 4; month++) {
+            send(month + ".csv", HEADER + "2026-0" + month + "-05,Drill,4,110\n");
+        }
+
+        assertThat(entry("jan.csv").checks()).extracting(Check::kind).doesNotContain(Check.Kind.COLUMNS_CONTINUE);
+        assertThat(entry("4.csv").checks()).contains(new Check(Check.Kind.COLUMNS_CONTINUE, Check.State.HOLDS));
     }
 
     @Test

@@ -29,12 +29,15 @@ public final class Comparison {
     private final DatasetContract contract;
     private final Baseline baseline;
     private final Optional<Column> time;
+    private final boolean followsColumns;
 
     /** The files of a unit must be {@linkplain Baseline#expect expected}, and be judged and added in the order of their dates. */
     public Comparison(DatasetContract contract, Baseline baseline) {
         this.contract = contract;
         this.baseline = baseline;
         this.time = PeriodCheck.timeColumn(contract);
+        this.followsColumns =
+                DoubtPolicy.of(contract).grows() && Recording.of(contract).isEmpty();
     }
 
     /**
@@ -42,11 +45,12 @@ public final class Comparison {
      *
      * @param notes first the reasons why the file {@linkplain Unusual looks unusual}, then remarks
      * @param sharedQuestion the id of a file that waits for the same reasons, so that one answer serves both
+     * @param hasEnoughPeers whether all comparisons were made
      */
-    public record Result(List<Message> notes, Optional<String> sharedQuestion) {
+    public record Result(List<Message> notes, Optional<String> sharedQuestion, boolean hasEnoughPeers) {
         /** With a question of its own, if it needs one. */
         public static Result of(List<Message> notes) {
-            return new Result(notes, Optional.empty());
+            return new Result(notes, Optional.empty(), false);
         }
 
         public boolean isUnusual() {
@@ -94,10 +98,12 @@ public final class Comparison {
 
     /** Compares with some usual files, the latest first. */
     public Result judge(Profile file, List<Profile> peers) {
+        List<Profile> compared = peers;
         List<Finding> findings = findings(file, peers);
         if (findings.isEmpty() && peers.size() < Baseline.MIN_FILES) {
             // The first files of an archive have only the following ones to go by.
-            findings = findings(file, baseline.withFollowing(file, peers));
+            compared = baseline.withFollowing(file, peers);
+            findings = findings(file, compared);
         }
         Set<Message> remarks = new LinkedHashSet<>();
         Optional<String> question = Optional.empty();
@@ -118,7 +124,7 @@ public final class Comparison {
                 .flatMap(column -> ValueChecks.newValues(file, peers, column).stream())
                 .limit(MAX_REMARKS)
                 .forEach(notes::add);
-        return new Result(notes, question);
+        return new Result(notes, question, compared.size() >= Baseline.MIN_FILES);
     }
 
     /** Another unit or year stays a reason for each file that has it, since the rows of each would spoil a total. */
@@ -151,8 +157,15 @@ public final class Comparison {
                 .flatMap(column -> new PeriodCheck(file, column, contract.columns())
                         .finding(peers, baseline, DoubtPolicy.of(contract).asksAboutOtherFiles()))
                 .ifPresent(findings::add);
+        // Which columns are filled is a sender's habit, and files of one day may be about different measures.
+        Optional<Profile> before = peers.stream()
+                .filter(peer -> peer.sender().equals(file.sender()) && peer.epochDay() < file.epochDay())
+                .findFirst()
+                .filter(any -> followsColumns);
         for (Column column : contract.columns()) {
-            ValueChecks.emptiness(file, peers, column).ifPresent(findings::add);
+            before.flatMap(peer -> MovedValues.finding(file, peer, column, contract))
+                    .or(() -> ValueChecks.emptiness(file, peers, column))
+                    .ifPresent(findings::add);
             if (ColumnSampler.isNumber(column.type())) {
                 ValueChecks.size(file, peers, column)
                         .filter(any -> !isKey(column) && !isCode(column))

@@ -116,6 +116,7 @@ final class JudgeFiles {
                             Optional.empty(),
                             following.get().source().checks().stream()
                                     .filter(check -> check.kind() == Check.Kind.USUAL
+                                            || check.kind() == Check.Kind.COLUMNS_CONTINUE
                                             || check.kind() == Check.Kind.DATE_AND_SENDER)
                                     .toList()));
         }

@@ -51,17 +51,19 @@ public final class ComparisonLog {
      * @param usual those of its files that later ones are compared with
      * @param doubted those of its unusual files that later ones may continue
      * @param questions by file id, the file whose question it shares
+     * @param compared the ids of the files that had enough neighbours for all comparisons
      */
     record Compared(
             Instant landed,
             Map<String, List<Message>> notes,
             List<Profile> usual,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<Doubted> doubted,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> questions) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> questions,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> compared) {
 
         /** What stays in memory: the notes of thousands of files would fill it. */
         private Compared withoutNotes() {
-            return new Compared(landed, Map.of(), usual, doubted, Map.of());
+            return new Compared(landed, Map.of(), usual, doubted, Map.of(), List.of());
         }
 
         private Stream<Profile> profiles() {
@@ -76,7 +78,8 @@ public final class ComparisonLog {
                     doubted.stream()
                             .filter(doubt -> kept.test(doubt.profile().file()))
                             .toList(),
-                    questions);
+                    questions,
+                    compared);
         }
     }
 
@@ -160,7 +163,12 @@ public final class ComparisonLog {
             hdfs.write(
                     path(unit),
                     Json.bytes(new Compared(
-                            others.landed(), notes, others.usual(), others.doubted(), others.questions())));
+                            others.landed(),
+                            notes,
+                            others.usual(),
+                            others.doubted(),
+                            others.questions(),
+                            others.compared())));
         }
     }
 

@@ -23,6 +23,7 @@ import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.unusual.Baseline;
 import io.landfall.engine.unusual.Comparison;
 import io.landfall.engine.unusual.Comparison.Result;
+import io.landfall.engine.unusual.ComparisonChecks;
 import io.landfall.engine.unusual.Doubted;
 import io.landfall.engine.unusual.Figures;
 import io.landfall.engine.unusual.GrossReasons;
@@ -49,8 +50,6 @@ public final class FindUnusual {
     /** These notes come from the history and the checks, which decide about them anew. */
     private static final Set<String> DOUBTS = Set.of("unusual.doubt", "unusual.repeats", "unusual.check");
 
-    private static final Set<String> EXCUSES = Set.of("comparison.confirmed", "comparison.continues");
-
     private final Commits commits;
     private final FileHistory history;
     private final ComparisonLog log;
@@ -75,7 +74,7 @@ public final class FindUnusual {
      * What the comparison means for a file.
      *
      * @param failure present if the file waits for an answer, or was refused with one
-     * @param checks without that for unusual files if it seems usual, but has too few neighbours for all comparisons
+     * @param checks those that were made
      */
     public record Verdict(List<Message> notes, Optional<Failure> failure, List<Check> checks) {}
 
@@ -109,26 +108,21 @@ public final class FindUnusual {
                                     Map.of(first.fileId(), List.of(Message.of("comparison.confirmed"))),
                                     List.of(files.get(0).profile(contract)),
                                     List.of(),
-                                    Map.of())
+                                    Map.of(),
+                                    List.of())
                             : compare(manifest, contract, files, known.values()));
         }
-        long usualFiles = Stream.concat(Stream.of(result), known.values().stream())
-                .flatMap(unit -> unit.usual().stream())
-                .map(profile -> profile.file().fileId())
-                .distinct()
-                .limit(Baseline.MIN_FILES + 1L)
-                .count();
-        Optional<Check> usual = Optional.of(new Check(Check.Kind.USUAL, Check.State.HOLDS))
-                .filter(any -> usualFiles > Baseline.MIN_FILES);
+        Set<String> compared = Set.copyOf(result.compared());
         Map<String, Verdict> verdicts = new HashMap<>();
         for (Candidate candidate : files) {
             FileRef file = candidate.file().file();
             List<Message> notes = result.notes().getOrDefault(file.fileId(), List.of());
-            List<Check> checks = Stream.of(
-                            check(notes, usual),
-                            Comparison.dateCheck(contract, () -> candidate.profile(contract), notes))
-                    .flatMap(Optional::stream)
-                    .toList();
+            List<Check> checks = new ArrayList<>(ComparisonChecks.of(
+                    notes,
+                    compared.contains(file.fileId()),
+                    candidate.figures().sampled() >= candidate.rows().stored()));
+            Comparison.dateCheck(contract, () -> candidate.profile(contract), notes)
+                    .ifPresent(checks::add);
             if (!notes.isEmpty()) {
                 String asksWith = result.questions().getOrDefault(file.fileId(), file.fileId());
                 Question question = Unusual.question(
@@ -147,14 +141,6 @@ public final class FindUnusual {
             }
         }
         return verdicts;
-    }
-
-    /** A file that was confirmed, or that continues a known difference, neither passes nor fails. */
-    private static Optional<Check> check(List<Message> notes, Optional<Check> usual) {
-        if (notes.stream().anyMatch(Unusual::isReason)) {
-            return Optional.of(new Check(Check.Kind.USUAL, Check.State.FAILS));
-        }
-        return usual.filter(any -> notes.stream().noneMatch(note -> EXCUSES.contains(note.code())));
     }
 
     /** A correction inherits the answers of its file, but no one has confirmed the values that it brings. */
@@ -188,7 +174,12 @@ public final class FindUnusual {
         byDate.keySet().forEach(baseline::expect);
         Comparison comparison = new Comparison(contract, baseline);
         Compared unit = new Compared(
-                manifest.landedAt(), new HashMap<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>());
+                manifest.landedAt(),
+                new HashMap<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new HashMap<>(),
+                new ArrayList<>());
         for (Map.Entry<Profile, Candidate> next : byDate.entrySet()) {
             Profile profile = next.getKey();
             LandedFile file = next.getValue().file();
@@ -196,6 +187,9 @@ public final class FindUnusual {
             Result found = compare(profile, file, comparison, contract);
             if (!found.notes().isEmpty()) {
                 unit.notes().put(fileId, found.notes());
+            }
+            if (found.hasEnoughPeers()) {
+                unit.compared().add(fileId);
             }
             if (found.isUnusual()) {
                 found.sharedQuestion().ifPresent(other -> unit.questions().put(fileId, other));

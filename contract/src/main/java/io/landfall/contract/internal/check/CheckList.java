@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 public record CheckList(List<Check> checks) {
     private static final List<Kind> OF_EVERY_FILE =
             List.of(Kind.OWN_TOTAL, Kind.NO_SUMS_AMONG_ROWS, Kind.NOTHING_LEFT_BEHIND);
-    private static final List<Kind> STATED_ELSEWHERE = List.of(Kind.USUAL, Kind.NOTHING_TWICE, Kind.FOLDER_AGREES);
+    private static final List<Kind> STATED_ELSEWHERE =
+            List.of(Kind.COLUMNS_CONTINUE, Kind.USUAL, Kind.NOTHING_TWICE, Kind.FOLDER_AGREES);
 
     /** Adds the missing kinds. */
     public CheckList {

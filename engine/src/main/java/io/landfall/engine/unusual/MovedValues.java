@@ -1,0 +1,60 @@
+package io.landfall.engine.unusual;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.layout.header.HeaderHistory.Field;
+import io.landfall.engine.layout.header.Likeness;
+import io.landfall.engine.layout.row.CellKind;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds values that have gone to another column, by the {@link Profile}s of two files. */
+final class MovedValues {
+    private MovedValues() {}
+
+    /** Whether the values that a column had in the file before are now in another one: the same texts, or a sum of the same size. */
+    static Optional<Finding> finding(Profile file, Profile before, Column column, DatasetContract contract) {
+        if (!hasLost(file.of(column), before.of(column))) {
+            return Optional.empty();
+        }
+        boolean isSummed = contract.overview().sums().contains(column.name());
+        Field earlier = field(before, column);
+        return contract.columns().stream()
+                .filter(other -> hasLost(before.of(other), file.of(other)))
+                .filter(other -> Likeness.ofValues(earlier, field(file, other))
+                        == (isSummed ? Likeness.LIKE_VALUES : Likeness.SAME_VALUES))
+                .findFirst()
+                .map(other -> new Finding(
+                        Message.of("unusual.moved")
+                                .with("column", column.title())
+                                .with("other", other.title())
+                                .with("file", before.file().name()),
+                        next -> hasLost(next.of(column), before.of(column))
+                                && hasLost(before.of(other), next.of(other))));
+    }
+
+    /** Whether a column has none of the values that it has in another file. */
+    private static boolean hasLost(ColumnFigures own, ColumnFigures other) {
+        return other.filled() > 0
+                && (own.filled() == 0
+                        || (!own.values().isEmpty()
+                                && !other.values().isEmpty()
+                                && Collections.disjoint(
+                                        own.values().keySet(), other.values().keySet())));
+    }
+
+    /** Its size stands for the values of a number. */
+    private static Field field(Profile file, Column column) {
+        ColumnFigures figures = file.of(column);
+        return new Field(
+                column.source(),
+                CellKind.of(column.type()),
+                figures.nonZero() > 0
+                        ? List.of(
+                                BigDecimal.valueOf(Math.exp(figures.logSize())).toPlainString())
+                        : List.copyOf(figures.values().keySet()));
+    }
+}
