@@ -345,7 +345,7 @@ public final class HeaderHistory {
         }
     }
 
-    /** The pairs of a spelling that exclude a pair and are as good. Among equal words, only strong values tell them apart. */
+    /** The pairs of a spelling that exclude a pair and are as good. Among equal words, only strong values decide. */
     private Stream<Pair> rivals(Pair pair, Track track) {
         int margin = pair.words == Likeness.NONE ? 0 : Likeness.LIKE_VALUES.weight - Likeness.SAME_KIND.weight;
         return pairsOfTrack.getOrDefault(track, List.of()).stream()

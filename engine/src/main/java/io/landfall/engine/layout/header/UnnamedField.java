@@ -77,7 +77,7 @@ public final class UnnamedField {
 
     /**
      * The question, recommending the alignment whose values continue those of other files. None is recommended if the values don't
-     * tell, or if a decimal comma may have split a number.
+     * decide, or if a decimal comma may have split a number.
      *
      * @param known for each name of the header, what other files have
      * @param found the fields of the rows, one more
