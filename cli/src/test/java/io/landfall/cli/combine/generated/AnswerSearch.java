@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Looks for at most three answers that lead {@code combine} to the truth of a folder. An answer is one of {@code --series},
+ * Looks for at most three answers that lead {@code combine} to the true table of a folder. An answer is one of {@code --series},
  * {@code --key} and {@code --sum}, or a choice that is not the recommended one. The system property
  * {@code generated.runs} limits the calls for one folder.
  */
@@ -29,7 +29,7 @@ final class AnswerSearch {
 
     private AnswerSearch() {}
 
-    /** Returns the options and choices that give the truth. */
+    /** Returns the options and choices that give the true table. */
     static Optional<String> find(GeneratedFolder folder, Path path, boolean asked) throws IOException {
         Deque<Attempt> attempts = firstAttempts(folder, asked);
         int runs = 0;

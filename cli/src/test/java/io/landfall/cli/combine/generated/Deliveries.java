@@ -12,7 +12,7 @@ final class Deliveries {
     /** By period, then by sender. A further file follows its original. */
     final List<Delivery> files = new ArrayList<>();
 
-    final List<Entry> truth;
+    final List<Entry> expected;
 
     private final FolderPlan plan;
     private final Sheet dice;
@@ -20,7 +20,7 @@ final class Deliveries {
     Deliveries(FolderPlan plan) {
         this.plan = plan;
         dice = plan.dice;
-        truth = new ArrayList<>(TrueEntries.of(plan));
+        expected = new ArrayList<>(TrueEntries.of(plan));
         dice.begin("deliveries");
         plan.senders.forEach(this::split);
         files.sort(Comparator.comparingInt(Delivery::period));
@@ -46,7 +46,7 @@ final class Deliveries {
     /** Goes back in time, and undoes the revisions of each file. */
     private void split(String sender) {
         List<Entry> known = new ArrayList<>(
-                truth.stream().filter(entry -> entry.sender().equals(sender)).toList());
+                expected.stream().filter(entry -> entry.sender().equals(sender)).toList());
         for (int period = plan.periods - 1; period >= 0; period--) {
             LocalDate first = firstDay(period);
             LocalDate last = plan.lastDay(period);
@@ -128,9 +128,9 @@ final class Deliveries {
                 .map(entry -> TrueEntries.revised(plan, new Entry("b", entry.date(), entry.number(), entry.values())))
                 .toList();
         files.add(index + 1, first.with(" b", second));
-        truth.addAll(second);
+        expected.addAll(second);
         if (plan.has(FolderHabit.SECOND_LIST_REPLACES)) {
-            truth.removeAll(first.entries());
+            expected.removeAll(first.entries());
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Compares what {@code combine} made of a folder with the truth: the rows, by their files and lines; that each true
+ * Compares what {@code combine} made of a folder with the true table: the rows, by their files and lines; that each true
  * column is one column; the dates; and the totals in all and by month. Of equal rows in several files, any one may count.
  */
 final class FolderFaults {
@@ -27,7 +27,7 @@ final class FolderFaults {
     private static final Set<Field> CODES = Set.of(Field.ROW_NUMBER, Field.DOCUMENT, Field.ARTICLE);
 
     /**
-     * One difference from the truth.
+     * One difference from the true table.
      *
      * @param pointers a flag points at the fault if it has one of these paths, headers or words
      */
@@ -60,7 +60,7 @@ final class FolderFaults {
     }
 
     private void compareRows(List<List<String>> records) {
-        Set<Entry> missing = new HashSet<>(folder.truth);
+        Set<Entry> missing = new HashSet<>(folder.expected);
         List<Entry> extra = new ArrayList<>();
         width = records.isEmpty() ? 0 : records.get(0).indexOf("_file");
         for (List<String> cells : records.stream().skip(1).toList()) {
@@ -73,7 +73,7 @@ final class FolderFaults {
             entry.filter(row -> !missing.remove(row)).ifPresent(extra::add);
         }
         addByFiles("extra", extra);
-        addByFiles("missing", folder.truth.stream().filter(missing::contains).toList());
+        addByFiles("missing", folder.expected.stream().filter(missing::contains).toList());
     }
 
     private void addByFiles(String what, List<Entry> rows) {
@@ -82,7 +82,7 @@ final class FolderFaults {
         counts.forEach((files, count) -> faults.add(new Fault(count + " " + what + " rows of " + files, files)));
     }
 
-    /** The two lists of one month are about each other, whichever truth holds. */
+    /** The two lists of one month are about each other, whichever table is true. */
     private List<String> pointers(Entry row) {
         return folder.plan.has(FolderHabit.SECOND_LIST)
                 ? Stream.of("", "b")
@@ -125,7 +125,7 @@ final class FolderFaults {
         Optional<BigDecimal> total = total(column);
         if (!field.isSummed()) {
             BigDecimal sum =
-                    folder.truth.stream().map(row -> row.figure(field)).reduce(BigDecimal.ZERO, BigDecimal::add);
+                    folder.expected.stream().map(row -> row.figure(field)).reduce(BigDecimal.ZERO, BigDecimal::add);
             if (total.equals(Optional.of(sum.stripTrailingZeros()))) {
                 faults.add(new Fault(field + " is added up", pointers));
             }

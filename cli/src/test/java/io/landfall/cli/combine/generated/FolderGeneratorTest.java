@@ -49,7 +49,7 @@ class FolderGeneratorTest {
     }
 
     @Test
-    void theLastStateOfEachRowInTheFilesIsTheTruth() {
+    void theLastStateOfEachRowInTheFilesIsTheTrueTable() {
         for (GeneratedFolder folder : FOLDERS) {
             List<Entry> last = new ArrayList<>();
             for (Delivery file : new Deliveries(folder.plan).files) {
@@ -59,10 +59,10 @@ class FolderGeneratorTest {
             boolean losesRows =
                     folder.plan.has(FolderHabit.CANCELLED_ROW) || folder.plan.has(FolderHabit.SECOND_LIST_REPLACES);
 
-            assertThat(last.containsAll(folder.truth))
+            assertThat(last.containsAll(folder.expected))
                     .as("seed " + folder.plan.seed)
                     .isTrue();
-            assertThat(last.size() > folder.truth.size())
+            assertThat(last.size() > folder.expected.size())
                     .as("seed " + folder.plan.seed)
                     .isEqualTo(losesRows);
         }
@@ -71,7 +71,7 @@ class FolderGeneratorTest {
     @Test
     void allRowsOfACleanFolderCount() {
         assertThat(looking(Look.CLEAN))
-                .allMatch(folder -> folder.truth.size()
+                .allMatch(folder -> folder.expected.size()
                         == folder.files.values().stream()
                                 .mapToInt(file -> file.delivery().entries().size())
                                 .sum());

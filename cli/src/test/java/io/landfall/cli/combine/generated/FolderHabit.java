@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * stands in several names. The same prices each month, two shops with the same goods and two rigs at the same time are
  * then clean.
  *
- * <p>A folder is <em>ambiguous</em> if another truth gives the same files. A further habit then chooses the truth, and
- * changes no file. In all other folders, a careful person finds the truth from values, names and times of modification.
+ * <p>A folder is <em>ambiguous</em> if another table gives the same files. A further habit then chooses the true table, and
+ * changes no file. In all other folders, a careful person finds the true table from values, names and times of modification.
  *
  * <p>To measure a new fault, add a habit. Do not change the chance, look or effect of an existing one, so that rates
  * stay comparable.
@@ -34,7 +34,7 @@ enum FolderHabit {
     SENDERS_IN_FOLDERS(100, CLEAN, senders().and(without(SENDERS_IN_NAMES, LONE_SENDER_NAMES))),
     DEEP_FOLDERS(35, CLEAN, with(SENDERS_IN_FOLDERS)),
 
-    // Two truths.
+    // Two tables give the same files.
     /** Lists named "export" with the header "Value" may be sales or balances. */
     NEUTRAL_WORDS(22, AMBIGUOUS, story(Story.LISTS).and(without(ONE_FILE_PER_SENDER))),
     VALUES_ARE_BALANCES(50, AMBIGUOUS, with(NEUTRAL_WORDS)),

@@ -14,9 +14,9 @@ import java.util.Locale;
  */
 record FolderScore(Outcome outcome, List<Fault> faults, int questions, List<String> doubts) {
     enum Outcome {
-        /** It is the truth, with exit code 0. Of an ambiguous folder: it asks, and is not wrong with exit code 0. */
+        /** It is the true table, with exit code 0. Of an ambiguous folder: it asks, and is not wrong with exit code 0. */
         RIGHT,
-        /** It is the truth of an ambiguous folder, but without a question. */
+        /** It is the true table of an ambiguous folder, but without a question. */
         GUESSED,
         /** It is not final, or it is wrong and a flag points at each fault. */
         FLAGGED,

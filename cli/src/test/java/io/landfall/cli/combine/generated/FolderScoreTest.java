@@ -19,7 +19,7 @@ class FolderScoreTest {
     private static final String FIRST = SALES.files.firstKey();
 
     @Test
-    void theTruthIsRightWithExitCodeZeroOnly() {
+    void theTrueTableIsRightWithExitCodeZeroOnly() {
         assertThat(new Output(SALES, "").outcome()).isEqualTo(Outcome.RIGHT);
         assertThat(new Output(SALES, "").answered().outcome()).isEqualTo(Outcome.RIGHT);
         assertThat(new Output(SALES, "").open("Which?").outcome()).isEqualTo(Outcome.FLAGGED);

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 /**
  * One generated folder, and what {@code combine} made of it.
  *
- * @param way the answers that lead to the truth; empty if none were found
+ * @param way the answers that lead to the true table; empty if none were found
  */
 record FolderTrial(GeneratedFolder folder, FolderScore score, Optional<String> way) {
-    /** Writes the folder under the name of its seed, and combines it. Only a result that is not the truth gets answers. */
+    /** Writes the folder under the name of its seed, and combines it. Only a result that is not the true table gets answers. */
     static FolderTrial run(long seed, Path root) throws IOException {
         GeneratedFolder folder = new GeneratedFolder(seed);
         Path path = root.resolve(Long.toString(seed));
@@ -42,7 +42,7 @@ record FolderTrial(GeneratedFolder folder, FolderScore score, Optional<String> w
         return !score.doubts().isEmpty();
     }
 
-    /** Whether the result is not right, no answers lead to the truth, or a clean folder is doubted. */
+    /** Whether the result is not right, no answers lead to the true table, or a clean folder is doubted. */
     boolean failed() {
         return !is(Outcome.RIGHT) || way.isEmpty() || (looks(Look.CLEAN) && isDoubted());
     }
@@ -52,7 +52,7 @@ record FolderTrial(GeneratedFolder folder, FolderScore score, Optional<String> w
         return String.join(
                         " | ",
                         plan.seed + " " + score.outcome() + " " + plan.look() + " " + plan.story + " " + plan.habits,
-                        "truth: " + folder.describeTruth(),
+                        "expected: " + folder.describeExpected(),
                         "faults: " + score.faults().stream().map(Fault::text).collect(Collectors.joining("; ")),
                         "doubts: " + String.join("; ", score.doubts()),
                         way.map(answers -> "reached by: " + answers).orElse("NOT REACHED"))

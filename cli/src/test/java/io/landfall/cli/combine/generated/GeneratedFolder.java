@@ -31,7 +31,7 @@ final class GeneratedFolder {
 
     final FolderPlan plan;
     final FolderSheets sheets;
-    final List<Entry> truth;
+    final List<Entry> expected;
 
     /** By their paths below the folder. */
     final SortedMap<String, Member> files = new TreeMap<>();
@@ -41,7 +41,7 @@ final class GeneratedFolder {
     GeneratedFolder(long seed) {
         plan = new FolderPlan(seed);
         Deliveries deliveries = new Deliveries(plan);
-        truth = List.copyOf(deliveries.truth);
+        expected = List.copyOf(deliveries.expected);
         names = new FolderNames(plan);
         sheets = new FolderSheets(plan);
         for (Delivery file : deliveries.files) {
@@ -81,18 +81,18 @@ final class GeneratedFolder {
 
     /** The true total of the story's figure. */
     BigDecimal total() {
-        return total(truth);
+        return total(expected);
     }
 
     SortedMap<String, BigDecimal> totalsByMonth() {
         SortedMap<String, BigDecimal> totals = new TreeMap<>();
-        truth.stream()
+        expected.stream()
                 .collect(Collectors.groupingBy(entry -> YearMonth.from(entry.date())))
                 .forEach((month, entries) -> totals.put(month.toString(), total(entries)));
         return totals;
     }
 
-    /** The options of {@code combine} that state the truth, each with its value. */
+    /** The options of {@code combine} that state the true table, each with its value. */
     List<List<String>> facts(String figureHeader) {
         List<List<String>> facts = new ArrayList<>(List.of(List.of("--series", plan.series())));
         if (plan.has(FolderHabit.KEY)) {
@@ -104,8 +104,8 @@ final class GeneratedFolder {
         return facts;
     }
 
-    String describeTruth() {
-        return plan.series() + ", " + files.size() + " files, " + truth.size() + " rows"
+    String describeExpected() {
+        return plan.series() + ", " + files.size() + " files, " + expected.size() + " rows"
                 + (plan.story.figure().isSummed() ? ", total " + total() + " " + totalsByMonth() : "");
     }
 

@@ -124,7 +124,7 @@ enum Sign {
     // A header: the line that ends it, and what follows from that for the other lines. No header at all has the score
     // 0.
     ALL_NAMES(4),
-    /** Years, or rates of tax, that tell columns apart. */
+    /** Years, or rates of tax, that distinguish columns. */
     CAPTIONS_OF_COLUMNS(3.8),
     /** Numbers in even steps, unlike those of the rows. */
     EVEN_SCALE(3.7),
