@@ -91,7 +91,7 @@ public final class CombineCommand implements Callable<Integer> {
             result = combine(progress);
         } catch (InvalidContractException e) {
             throw Refusal.wrongInput(e.problems().stream().map(Object::toString).collect(Collectors.joining("\n")));
-        } catch (WrongInputException e) {
+        } catch (WrongInputException | InvalidEditException e) {
             throw Refusal.wrongInput(Terminal.plain(String.valueOf(e.getMessage())));
         } catch (SQLException e) {
             throw Refusal.broken(Terminal.plain(out + " can't be written: " + e.getMessage()));

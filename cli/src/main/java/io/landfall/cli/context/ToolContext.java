@@ -3,6 +3,7 @@ package io.landfall.cli.context;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Refusal;
@@ -97,7 +98,7 @@ public record ToolContext(
                     + (isCharset ? ". For the draft, add --charset <name>" : ""));
         } catch (FileAlreadyExistsException e) {
             complain(e.getFile() + " exists already; choose another name, or remove it first");
-        } catch (WrongInputException | IOException e) {
+        } catch (WrongInputException | InvalidEditException | IOException e) {
             complain(String.valueOf(e.getMessage()));
         }
         return Refusal.WRONG_INPUT;

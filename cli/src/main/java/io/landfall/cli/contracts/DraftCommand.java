@@ -11,6 +11,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.engine.draft.ContractDraft;
 import io.landfall.engine.draft.Questions;
 import io.landfall.engine.draft.Stated;
+import io.landfall.engine.question.DraftQuestions;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class DraftCommand implements Callable<Integer> {
 
+    private static final int OPEN_QUESTION = 3;
     private static final Pattern CONTRACT = Pattern.compile("(?:.*/)?([a-z][a-z0-9-]{0,63})\\.odcs\\.yaml");
 
     private final ToolContext context;
@@ -76,13 +78,16 @@ public final class DraftCommand implements Callable<Integer> {
     @Mixin
     private StatedOptions options = new StatedOptions();
 
+    private Optional<Question> openSeries = Optional.empty();
+
     public DraftCommand(ToolContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() {
-        return context.guarded("draft", this::run);
+        int code = context.guarded("draft", this::run);
+        return code == 0 && openSeries.isPresent() ? OPEN_QUESTION : code;
     }
 
     private void run() throws WrongInputException, IOException {
@@ -105,7 +110,11 @@ public final class DraftCommand implements Callable<Integer> {
         ContractDraft draft = ContractDraft.of(files, dataset, charset, new Questions() {
             @Override
             public Optional<Choice> choose(Question question) {
-                return asks ? ask(question) : yes ? assume(question) : Optional.empty();
+                Optional<Choice> chosen = asks ? ask(question) : yes ? assume(question) : Optional.empty();
+                if (chosen.isEmpty() && DraftQuestions.isAboutSeries(question)) {
+                    openSeries = Optional.of(question);
+                }
+                return chosen;
             }
 
             @Override
@@ -128,6 +137,8 @@ public final class DraftCommand implements Callable<Integer> {
         }
         draft.waiting()
                 .forEach(question -> context.err().println("In the inbox it would wait for an answer: " + question));
+        openSeries.ifPresent(question -> context.complain(question.text() + " The draft only assumes that "
+                + question.likeliest().label() + ". To decide, add --series."));
         if (strict && (!draft.waiting().isEmpty() || draft.trials().stream().anyMatch(trial -> trial.rejected() > 0))) {
             throw new WrongInputException("not every file would be stored whole");
         }

@@ -44,16 +44,14 @@ final class DraftSenders {
 
     private static final Pattern NAME =
             Pattern.compile("[\\p{L}\\p{N}]([\\p{L}\\p{M}\\p{N} ._&-]{0,58}[\\p{L}\\p{M}\\p{N}])?");
-    private static final Pattern DOWNLOAD_NUMBER = Pattern.compile(" ?\\(\\d+\\)(?=\\.[^/]*$)");
+    private static final int MAX_NAME_LENGTH = 60;
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
 
-    private final List<SeenFile> files;
     private final Map<String, List<SeenFile>> byName;
     private final Function<String, Map<String, Object>> rule;
+    private final Map<FileSample, String> names = new HashMap<>();
 
-    private DraftSenders(
-            List<SeenFile> files, Map<String, List<SeenFile>> byName, Function<String, Map<String, Object>> rule) {
-        this.files = files;
+    private DraftSenders(Map<String, List<SeenFile>> byName, Function<String, Map<String, Object>> rule) {
         this.byName = byName;
         this.rule = rule;
     }
@@ -71,7 +69,7 @@ final class DraftSenders {
                         byFolders(files).stream().filter(senders -> senders.isEvident(true, mayRepeat)),
                         Stream.concat(byNames, byColumns).filter(senders -> senders.isEvident(false, mayRepeat)))
                 .findFirst()
-                .orElseGet(() -> new DraftSenders(files, Map.of(), name -> Map.of()));
+                .orElseGet(() -> new DraftSenders(Map.of(), name -> Map.of()));
     }
 
     private static Map<String, List<SeenFile>> grouped(List<SeenFile> files, Function<SeenFile, String> name) {
@@ -99,7 +97,7 @@ final class DraftSenders {
                             .allMatch(chain ->
                                     chain.subList(0, chain.size() - 1).stream().noneMatch(groups::containsKey));
             if (areApart && groups.size() > above && files.size() - named.size() <= Math.max(1, files.size() / 10)) {
-                candidates.add(0, new DraftSenders(files, groups, name -> Map.of()));
+                candidates.add(0, new DraftSenders(groups, name -> Map.of()));
             }
             above = chains.size();
         }
@@ -169,12 +167,12 @@ final class DraftSenders {
                         words.stream().filter(word -> !common.contains(word)).collect(Collectors.joining(" "));
                 Optional<String> glob = glob(words, group, files);
                 if (glob.isEmpty() || groups.put(name, group) != null) {
-                    return new DraftSenders(files, Map.of(), any -> Map.of());
+                    return new DraftSenders(Map.of(), any -> Map.of());
                 }
                 rules.put(name, Map.of("files", List.of(glob.get())));
             }
         }
-        return new DraftSenders(files, groups, name -> rules.getOrDefault(name, Map.of()));
+        return new DraftSenders(groups, name -> rules.getOrDefault(name, Map.of()));
     }
 
     private static List<String> words(SeenFile file) {
@@ -219,7 +217,6 @@ final class DraftSenders {
                         && file.sample().rows() > 1
                         && Set.copyOf(file.texts(column.name())).size() == 1);
         return new DraftSenders(
-                files,
                 isConstant ? grouped(files, file -> file.texts(column.name()).get(0)) : Map.of(),
                 name -> new TreeMap<>(Map.of("column", column.name(), "equalTo", name)));
     }
@@ -242,13 +239,10 @@ final class DraftSenders {
     }
 
     private boolean isEvident(boolean areFolders, boolean mayRepeat) {
-        if (byName.size() < 2
-                || byName.size() > MAX_SENDERS
-                || !byName.keySet().stream().allMatch(NAME.asMatchPredicate())
+        if (!canBeDeclared()
                 || byName.keySet().stream()
                         .allMatch(name -> Vocabulary.is(Meaning.WEEKDAY, name)
-                                || Vocabulary.monthNames().contains(name.toLowerCase(Locale.ROOT)))
-                || byName.keySet().stream().map(Sender::comparable).distinct().count() < byName.size()) {
+                                || Vocabulary.monthNames().contains(name.toLowerCase(Locale.ROOT)))) {
             return false;
         }
         List<List<SeenFile>> groups = new ArrayList<>(byName.values());
@@ -305,10 +299,7 @@ final class DraftSenders {
         List<LocalDate> own = dates(group);
         SeenFile one = own.isEmpty() ? group.get(0) : nearest(group, own.get(own.size() / 2));
         SeenFile other = date(one).map(day -> nearest(others, day)).orElse(others.get(0));
-        SeenRows rows = one.rowsLike(other);
-        SeenRows theirs = other.rowsLike(one);
-        return (withFigures ? rows.equality(theirs) : rows.withoutNumbers().equality(theirs.withoutNumbers()))
-                > MAX_AGREEMENT;
+        return one.equality(other, withFigures) > MAX_AGREEMENT;
     }
 
     private static SeenFile nearest(List<SeenFile> group, LocalDate day) {
@@ -319,41 +310,41 @@ final class DraftSenders {
                         .orElse(Long.MAX_VALUE)));
     }
 
-    /**
-     * The files that may replace each other. Paths that differ in more than their periods may be of unknown senders, unless their
-     * names follow each other in time.
-     */
-    List<List<SeenFile>> series() {
-        return byName.isEmpty()
-                ? oneSeries(StrayFiles.withoutCopies(files))
-                : byName.values().stream().map(StrayFiles::withoutCopies).toList();
+    /** The senders that the folders or names of the files give, with or without evidence. */
+    static Optional<DraftSenders> ofPaths(List<SeenFile> files) {
+        return Stream.concat(byFolders(files).stream(), Stream.of(byFileName(files)))
+                .filter(DraftSenders::canBeDeclared)
+                .findFirst();
     }
 
-    private static List<List<SeenFile>> oneSeries(List<SeenFile> files) {
-        List<List<LocalDate>> named = new ArrayList<>();
-        for (List<SeenFile> group : grouped(
-                        files,
-                        file -> DOWNLOAD_NUMBER.matcher(file.sample().series()).replaceFirst(""))
-                .values()) {
-            named.add(group.stream()
-                    .flatMap(file -> file.sample().dateOfPath().stream())
-                    .sorted()
-                    .toList());
+    /** A sender for each file, named by its path. */
+    static Optional<DraftSenders> ofEachFile(List<SeenFile> files) {
+        Map<String, List<SeenFile>> groups = grouped(files, file -> {
+            String path = file.sample().name().replaceFirst("\\.[^./]*$", "");
+            String name = BETWEEN_WORDS.matcher(path).replaceAll(" ");
+            return name.substring(Math.max(0, name.length() - MAX_NAME_LENGTH)).strip();
+        });
+        Function<String, Map<String, Object>> rule = name -> Map.of(
+                "files",
+                groups.getOrDefault(name, List.of()).stream()
+                        .map(file -> file.sample().name().replaceAll("[*?\\[\\]{}\\\\]", "?"))
+                        .toList());
+        return Optional.of(new DraftSenders(groups, rule)).filter(DraftSenders::canBeDeclared);
+    }
+
+    private boolean canBeDeclared() {
+        return byName.size() > 1
+                && byName.size() <= MAX_SENDERS
+                && byName.keySet().stream().allMatch(NAME.asMatchPredicate())
+                && byName.keySet().stream().map(Sender::comparable).distinct().count() == byName.size();
+    }
+
+    /** The name of a file's sender; empty if it has none. */
+    String of(SeenFile file) {
+        if (names.isEmpty()) {
+            byName.forEach((name, group) -> group.forEach(each -> names.put(each.sample(), name)));
         }
-        if (named.size() > 1 && named.stream().anyMatch(List::isEmpty)) {
-            return List.of();
-        }
-        if (dates(files).size() == files.size()
-                && named.stream().anyMatch(days -> days.size() > 1 && 4 * days.size() >= 3 * files.size())) {
-            return List.of(files); // a few other names fill the gaps of the usual one
-        }
-        named.sort(Comparator.comparing(dates -> dates.get(0)));
-        for (int i = 1; i < named.size(); i++) {
-            if (!named.get(i).get(0).isAfter(Collections.max(named.get(i - 1)))) {
-                return List.of();
-            }
-        }
-        return 2 * named.size() <= files.size() ? List.of(files) : List.of();
+        return names.getOrDefault(file.sample(), "");
     }
 
     List<Edit> edits() {

@@ -34,8 +34,13 @@ final class Readings {
 
     /** NaN if the cell has none. */
     static double number(Row row, ColumnProfile column) {
-        String text = row.text(column.field);
-        CellType type = row.type(column.field);
+        return number(row, column.field, column);
+    }
+
+    /** The number in a field that is spelled like a column. */
+    static double number(Row row, int field, ColumnProfile column) {
+        String text = row.text(field);
+        CellType type = row.type(field);
         return (type == CellType.NUMBER || type == CellType.PERCENT
                         ? Optional.of(new WrittenNumber(text, text, ""))
                         : WrittenNumber.amongFigures(text))

@@ -2,10 +2,11 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
-import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
+import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.TitleUnit;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** Drafts the contract for files that have one kind of table. */
 final class TableDraft {
@@ -83,10 +85,11 @@ final class TableDraft {
         Optional<String> special = recording.isPresent()
                 ? recording.map(run -> run.withRate(yaml))
                 : DraftForm.of(yaml, plain, seen, columns);
+        special.ifPresent(any -> refuseStated(plain, questions.stated()));
+        UnaryOperator<String> withSums = document -> sums.corrected(sums.completed(document));
         String whole = special.isPresent()
-                ? special.get()
-                : files.size() == 1 ? yaml : withRelations(yaml, plain, seen, questions);
-        whole = sums.corrected(special.isPresent() ? whole : sums.completed(whole));
+                ? sums.corrected(special.get())
+                : new DraftSeries(yaml, plain, seen, questions, withSums).document();
         return new ContractDraft(
                 whole,
                 ContractDraft.read(whole),
@@ -139,18 +142,16 @@ final class TableDraft {
                         .isPresent());
     }
 
-    /** Adds what only several files show. */
-    private static String withRelations(
-            String yaml, DatasetContract contract, List<SeenFile> files, Questions questions) throws IOException {
-        List<SeenFile> dated = StrayFiles.withoutUndated(files);
-        DraftSenders senders = DraftSenders.of(contract, dated);
-        DraftSeries series = DraftSeries.of(contract, dated, senders);
-        List<Edit> edits = new ArrayList<>(senders.edits());
-        edits.addAll(series.edits(questions));
-        if (series.mayHaveKey()) {
-            DraftKey.of(contract, files).ifPresent(key -> edits.add(Edit.of("", Attribute.KEY, List.of(key))));
+    /** A recording or a form has its own relations. */
+    private static void refuseStated(DatasetContract contract, Stated stated) {
+        if (stated.series()
+                        .filter(series -> series != Stated.Relation.ADDITIONS)
+                        .isPresent()
+                || DraftKey.stated(contract, stated)
+                        .filter(key -> !key.isEmpty())
+                        .isPresent()) {
+            throw new InvalidEditException(Message.of("draft.series.fixed"));
         }
-        return edited(yaml, edits);
     }
 
     static String edited(String yaml, List<Edit> edits) {

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * @param number as in "v2"; otherwise 0
  * @param copy as in "(2)"; otherwise 0
  */
-record Revision(List<String> stem, int marks, int number, int copy) {
+public record Revision(List<String> stem, int marks, int number, int copy) {
     /** Files that were copied or uploaded together have times this close, in any order. */
     private static final Duration TOGETHER = Duration.ofMinutes(10);
 
@@ -55,7 +55,7 @@ record Revision(List<String> stem, int marks, int number, int copy) {
     }
 
     /** The words and numbers with which a path names dates, months and years. */
-    static List<String> periods(String path) {
+    public static List<String> periods(String path) {
         List<String> periods = new ArrayList<>(of(path).stem);
         of(FileDates.withoutPeriods(path)).stem.forEach(periods::remove);
         return periods;
@@ -72,7 +72,7 @@ record Revision(List<String> stem, int marks, int number, int copy) {
         return version.facts().date().or(() -> version.facts().span().map(Span::last));
     }
 
-    private static Revision of(String path) {
+    public static Revision of(String path) {
         String name = EXTENSIONS
                 .matcher(Normalizer.normalize(path, Normalizer.Form.NFC))
                 .replaceFirst("");

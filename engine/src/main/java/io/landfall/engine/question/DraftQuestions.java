@@ -6,6 +6,7 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Kind;
 import io.landfall.engine.layout.decision.Decisions;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Questions that only a draft asks. Their answers become part of the contract, so no file asks them again, and no id is stored. */
@@ -59,13 +60,32 @@ public final class DraftQuestions {
         return oneOf(Kind.UNIT, text, units.stream().map(Unit::inWords).toList());
     }
 
-    /** Whether the files are snapshots. */
-    public static Question levels() {
+    /** Whether the files are snapshots, with the result of each answer. Proposals store answers by their places. */
+    public static Question levels(Message ifSo, Message otherwise) {
         return yesOrNo(
                 Kind.REPLACES,
                 Message.of("draft.levels"),
-                Message.of("draft.levels.yes"),
-                Message.of("draft.levels.no"));
+                withResult(Message.of("draft.levels.yes"), ifSo),
+                withResult(Message.of("draft.levels.no"), otherwise));
+    }
+
+    /** How the files of a folder relate. An answer is the index of a relation. */
+    public static Question series(List<Message> relations, List<Message> results) {
+        return oneOf(
+                Kind.SAME_ROWS,
+                Message.of("draft.series"),
+                IntStream.range(0, relations.size())
+                        .mapToObj(i -> withResult(relations.get(i), results.get(i)))
+                        .toList());
+    }
+
+    /** Whether it is that of {@link #series}. */
+    public static boolean isAboutSeries(Question question) {
+        return question.kind() == Kind.SAME_ROWS && isOnlyOfDrafts(question);
+    }
+
+    private static Message withResult(Message answer, Message result) {
+        return Message.of("draft.series.answer").with("answer", answer).with("result", result);
     }
 
     /** Whether a cross table keeps a column for each period. */

@@ -74,7 +74,7 @@ class DraftSeriesTest {
         assertThat(List.of(
                         series(days("2025-07-15.csv", 10, 15, 500)),
                         series(days("2025-07-15.csv", 10, 15, 500), days("2025-07-21.csv", 16, 21, 500)),
-                        series(days("2025-07-15.csv", 10, 15, 500), days("2025-07-18.csv", 10, 18, 900)),
+                        series(days("north.csv", 10, 15, 500), days("south.csv", 10, 18, 900)),
                         series(days("north.csv", 10, 15, 500), days("south.csv", 10, 18, 500)),
                         series(
                                 items("shop 2011.csv", "Item,Price", "", 1),
@@ -91,7 +91,9 @@ class DraftSeriesTest {
         assertThat(series(files.toArray(SourceFile[]::new))).isEqualTo("CUMULATIVE ROWS");
 
         files.add(days("to 25 July 2025.csv", 10, 25, 900));
-        assertThat(series(files.toArray(SourceFile[]::new))).isEqualTo("ADDITIONS MODIFIED");
+        assertThat(series(files.toArray(SourceFile[]::new)))
+                .as("all figures are revised")
+                .isEqualTo("CUMULATIVE ROWS");
     }
 
     @Test
@@ -184,7 +186,10 @@ class DraftSeriesTest {
         List<SourceFile> files = new ArrayList<>(List.of(days("web 2025-07-28.csv", 10, 28, 900)));
         IntStream.range(13, 26).forEach(last -> files.add(days("shop 2025-07-" + last + ".csv", 10, last, 500)));
 
-        assertThat(series(files.toArray(SourceFile[]::new))).isEqualTo("ADDITIONS MODIFIED");
+        DatasetContract contract =
+                Reading.draft(files.toArray(SourceFile[]::new)).contract();
+        assertThat(contract.senders().names()).containsExactly("shop", "web");
+        assertThat(contract.series().orElseThrow().kind()).isEqualTo(SeriesRules.Kind.CUMULATIVE);
     }
 
     @Test

@@ -129,15 +129,14 @@ class ProposedHeadersTest {
     @Test
     void keepsAnAnswerWithItsQuestionWhenTheOneBeforeIsGone() {
         List<Message> answers = List.of(Message.text("yes"), Message.text("no"));
+        var levels = DraftQuestions.levels(Message.NONE, Message.NONE);
         ChosenAnswers again = new ChosenAnswers(
                 List.of(),
                 Map.of(),
                 Map.of(),
-                List.of(
-                        new Question(Message.text("Renamed?"), answers, 0),
-                        new Question(DraftQuestions.levels().text(), answers, 1)));
+                List.of(new Question(Message.text("Renamed?"), answers, 0), new Question(levels.text(), answers, 1)));
 
-        assertThat(again.settle(DraftQuestions.levels())).isEqualTo("no");
+        assertThat(again.settle(levels)).isEqualTo("no");
         assertThat(again.choose(DraftQuestions.missingWord("Load", "none"))).isEmpty();
         assertThat(again.asked().get(1).chosen()).isZero();
         assertThat(again.answered()).isEqualTo(1);

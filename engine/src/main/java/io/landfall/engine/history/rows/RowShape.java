@@ -129,7 +129,13 @@ public final class RowShape {
         return sums;
     }
 
-    List<String> compared() {
+    /** The columns of {@link By#LABELS}. */
+    public List<String> labels() {
+        return labels;
+    }
+
+    /** The columns of {@link By#VALUES}. */
+    public List<String> compared() {
         return compared;
     }
 

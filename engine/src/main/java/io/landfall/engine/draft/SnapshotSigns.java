@@ -1,0 +1,127 @@
+package io.landfall.engine.draft;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.engine.value.Vocabulary;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Weighs whether files of different dates show the state of the same items, and not what happened to them. */
+final class SnapshotSigns {
+    /** From a Friday to the Tuesday after a holiday. */
+    private static final int MAX_DAILY_GAP = 4;
+
+    /** The figures of so many rows don't stay by chance. */
+    private static final double SURE_ROWS = 40;
+
+    private final DatasetContract contract;
+    private final boolean rowsHaveOwnDates;
+    private final boolean addsNothing;
+    private double pairs;
+    private double items;
+    private double words;
+    private double steady;
+    private int rows;
+    private int unchanged;
+
+    /**
+     * For one call of {@link #score}.
+     *
+     * @param rowsHaveOwnDates as the entries of a register have
+     * @param addsNothing whether the files would have no total as additions
+     */
+    SnapshotSigns(DatasetContract contract, boolean rowsHaveOwnDates, boolean addsNothing) {
+        this.contract = contract;
+        this.rowsHaveOwnDates = rowsHaveOwnDates;
+        this.addsNothing = addsNothing;
+    }
+
+    /** Compares each file with its sender's last one of an earlier date, of its own name if there is one. */
+    double score(List<List<SeenFile>> ofSenders, DateSource date) {
+        for (List<SeenFile> files : ofSenders) {
+            List<Dated> dated = files.stream()
+                    .flatMap(file -> file.day(date).map(day -> new Dated(file, file.family(), day)).stream())
+                    .toList();
+            for (Dated later : dated) {
+                dated.stream()
+                        .filter(other -> other.day.isBefore(later.day))
+                        .max(Comparator.comparing((Dated other) -> other.family.equals(later.family))
+                                .thenComparing(Dated::day))
+                        .ifPresent(earlier ->
+                                add(earlier.file, later.file, ChronoUnit.DAYS.between(earlier.day, later.day)));
+            }
+        }
+        return sum();
+    }
+
+    private record Dated(SeenFile file, List<String> family, LocalDate day) {}
+
+    private void add(SeenFile earlier, SeenFile later, long days) {
+        pairs++;
+        boolean hasWord = hasWord(later);
+        boolean staysByNature = addsNothing || (days <= MAX_DAILY_GAP && !rowsHaveOwnDates);
+        if (!hasWord && !staysByNature) {
+            return; // the same items alone can't lead
+        }
+        int[] partners = items(earlier, later);
+        int paired = SampledRows.count(partners);
+        double share = paired / (double) Math.max(1, Math.max(earlier.size(), later.size()));
+        double same = Math.max(0, Math.min(1, 4 * share - 1));
+        items += same;
+        words += hasWord ? same : 0;
+        if (staysByNature && paired > 0) {
+            List<String> figures = earlier.figuresLike(later);
+            boolean isUnchanged = FilePair.equal(earlier, later, partners, figures) == paired;
+            steady += same * (isUnchanged ? 1 : Math.max(0, 2 * FilePair.nearness(earlier, later, partners) - 1));
+            unchanged += isUnchanged && same == 1 ? 1 : 0;
+            rows += paired;
+        }
+    }
+
+    /** All texts may name an item, or one of them, since others such as a link or a rank may change with each export. */
+    private int[] items(SeenFile earlier, SeenFile later) {
+        List<String> labels = earlier.labelsLike(later).stream()
+                .filter(name -> rowsHaveOwnDates || !earlier.time().equals(Optional.of(name)))
+                .toList();
+        return Stream.concat(Stream.of(labels), labels.stream().map(List::of))
+                .distinct()
+                .filter(columns -> earlier.isList(columns) && later.isList(columns))
+                .map(columns -> FilePair.partners(earlier, later, columns))
+                .max(Comparator.comparingInt(SampledRows::count))
+                .orElse(new int[0]);
+    }
+
+    /** A list without numbers needs no word. Beside a summed column, a price is only the price of what was sold. */
+    private boolean hasWord(SeenFile file) {
+        return OverviewColumns.numbers(contract.columns()).isEmpty()
+                || Stream.concat(
+                                Stream.of(
+                                        file.sample().name(),
+                                        String.join(
+                                                " ",
+                                                file.sample().found().titles().values()),
+                                        contract.title(),
+                                        contract.dataset()),
+                                contract.columns().stream()
+                                        .map(Column::source)
+                                        .filter(any ->
+                                                contract.overview().sums().isEmpty()))
+                        .anyMatch(text -> Vocabulary.occursIn(Vocabulary.Meaning.LEVEL, text));
+    }
+
+    private double sum() {
+        double count = Math.max(1, pairs);
+        // The figures of events hardly stay all as they are. Once may be a copied file.
+        double stay = unchanged > Math.max(1, count / 10) ? items : steady;
+        return SeriesSign.SNAPSHOTS.times(1)
+                + SeriesSign.SAME_ITEMS.times(items / count)
+                + SeriesSign.LEVEL_WORD.times(words / count)
+                + SeriesSign.STEADY_FIGURES.times(stay / count * Math.min(1, rows / SURE_ROWS));
+    }
+}
