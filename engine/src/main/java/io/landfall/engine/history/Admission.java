@@ -1,5 +1,6 @@
 package io.landfall.engine.history;
 
+import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
@@ -25,6 +26,7 @@ final class Admission {
     private final Displacement displacement;
     private final Succession succession;
     private final Deliveries deliveries;
+    private final Moves moves;
     private final Repetitions repetitions;
     private final Overlaps overlaps;
     private final Doubts doubts;
@@ -37,6 +39,7 @@ final class Admission {
         this.displacement = displacement;
         this.succession = succession;
         this.deliveries = new Deliveries(rules, displacement, succession);
+        this.moves = new Moves(rules, displacement);
         this.repetitions = new Repetitions(rules, rows);
         this.overlaps = new Overlaps(rules, rows, displacement, succession);
         this.doubts = new Doubts(rules, rows, displacement, new Revival(rules, displacement, succession));
@@ -185,7 +188,9 @@ final class Admission {
         }
         Pending trial = pending.fork();
         List<Finding> found = new ArrayList<>(succeed(trial, pending.get(id)));
+        moves.follow(trial, trial.get(id)).ifPresent(found::add);
         displacement.set(trial, id, Status.ACCEPTED, "");
+        found.removeIf(finding -> finding.isOfSuccessor() && !trial.counts(finding.other()));
         found.addAll(deliveries.replace(trial, trial.get(id), Set.of()));
         if (trial.accepted(id).isEmpty()) {
             // A later file of its delivery counts instead, and takes over the doubt about what this one has
@@ -196,12 +201,18 @@ final class Admission {
             Doubts.note(trial, later, found);
             return new Case(id, trial, List.of());
         }
-        List<Finding> foreign = overlaps.foreign(pending, pending.get(id));
+        List<Finding> foreign = overlaps.foreign(pending, pending.get(id)).stream()
+                .filter(finding ->
+                        !moves.wasMovedAway(trial, trial.get(finding.other().id())))
+                .toList();
         if (!foreign.isEmpty()) {
             return new Case(id, trial, foreign);
         }
         for (Finding finding : compare(trial, trial.get(id), pending::counts)) {
-            if (!passOn(trial, trial.get(id), finding)) {
+            boolean isKnown = found.stream()
+                    .anyMatch(first -> first.isOfSuccessor()
+                            && first.other().id().equals(finding.other().id()));
+            if (!isKnown && !passOn(trial, trial.get(id), finding)) {
                 found.add(finding);
             }
         }
@@ -289,10 +300,12 @@ final class Admission {
                 .isPresent();
     }
 
-    /** Brings the doubt of a version up to date. A waiting version whose question no longer arises is accepted. */
+    /** Brings the doubt of a version up to date. A waiting version whose question no longer arises is accepted, if it is in the folder. */
     void review(Pending pending, String id, Map<Topic, Answer> lasting) throws IOException {
         Status status = pending.get(id).status();
-        if (status == Status.WAITING) {
+        if (status == Status.WAITING && needsPerson(pending, pending.get(id), lasting)) {
+            askAgain(pending, id);
+        } else if (status == Status.WAITING) {
             admit(pending, id, lasting);
         } else if (status == Status.ACCEPTED) {
             displacement.catchUp(pending, id);
@@ -303,6 +316,27 @@ final class Admission {
             } else {
                 doubt(pending, open);
             }
+        }
+    }
+
+    /** Content that has left the folder never begins to count unasked. A lasting answer holds for exports that overwrite each other. */
+    private boolean needsPerson(Pending pending, Version version, Map<Topic, Answer> lasting) {
+        return doubts.hasLeft(pending, version)
+                && version.decision()
+                        .doubt()
+                        .filter(doubt -> doubt.topic() != Topic.CARRYING
+                                && (pending.isDeleted(version) || !lasting.containsKey(doubt.topic())))
+                        .isPresent();
+    }
+
+    private void askAgain(Pending pending, String id) throws IOException {
+        Case open = tryOut(pending, id);
+        if (open.findings().isEmpty() && !closed.areTouched(pending, open.trial())) {
+            Decision decision = pending.get(id).decision();
+            Doubt now = doubts.settled(pending, open, decision.doubt().orElseThrow());
+            pending.put(pending.get(id).with(decision.doubting(Optional.of(now))));
+        } else {
+            doubt(pending, open);
         }
     }
 
@@ -338,6 +372,8 @@ final class Admission {
             pending.merge(answered(pending, open, answer));
         } else if (wasShown) {
             doubt(pending, open);
+        } else if (waits) {
+            admit(pending, id, Map.of());
         } else {
             review(pending, id, Map.of());
         }

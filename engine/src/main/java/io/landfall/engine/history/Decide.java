@@ -6,6 +6,7 @@ import io.landfall.contract.internal.history.Closing;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
@@ -42,7 +43,7 @@ public final class Decide {
         this.displacement = new Displacement(rules, rows);
         this.succession = new Succession(rules, rows, displacement);
         this.admission = new Admission(rules, rows, displacement, succession);
-        this.sightings = new Sightings(rules, displacement, admission);
+        this.sightings = new Sightings(rules, displacement, admission, succession);
         this.interventions = new Interventions(displacement, admission, new Revival(rules, displacement, succession));
         this.closed = new ClosedRows(rules, rows);
         this.effects = new Effects(rules, rows);
@@ -168,6 +169,7 @@ public final class Decide {
                 .filter(version -> version.status() == Status.ACCEPTED)
                 .forEach(version -> touched.add(version.id()));
         change.rows().forEach(rows -> touched.add(rows.version()));
+        Set<String> seen = seenAgain(state, change);
         Set<String> asked = change.versions().stream().map(Version::id).collect(Collectors.toSet());
         boolean isUndo = change.cause().kind() == Change.Kind.UNDO;
         boolean affectsAll = change.cause().kind() == Change.Kind.CONTRACT
@@ -175,9 +177,26 @@ public final class Decide {
                 || !change.effect().equals(Effect.NONE);
         return state.doubted().stream()
                 .filter(version -> version.status() == Status.WAITING && !(isUndo && asked.contains(version.id())))
-                .filter(version -> affectsAll || isAboutAny(version, touched))
+                .filter(version -> affectsAll
+                        || isAboutAny(version, touched)
+                        || seen.contains(version.id())
+                        || isAboutAny(version, seen))
                 .sorted(rules.order())
                 .toList();
+    }
+
+    /** The known versions that may have left the folder or returned, which their questions say. */
+    private static Set<String> seenAgain(DatasetState state, Change change) {
+        Set<String> ids = new HashSet<>();
+        if (change.cause().kind() == Change.Kind.FOLDER || change.cause().kind() == Change.Kind.ARRIVAL) {
+            for (Place place : change.places()) {
+                ids.add(place.version());
+                state.versionsAt(place.file().fileId()).forEach(version -> ids.add(version.id()));
+            }
+            change.versions().forEach(version -> ids.remove(version.id()));
+            change.before().forEach(version -> ids.add(version.id()));
+        }
+        return ids;
     }
 
     private void take(Pending pending, Step step, Change.Cause cause) throws IOException, ImpossibleStepException {
@@ -190,7 +209,7 @@ public final class Decide {
         } else if (step instanceof Step.Close close) {
             Sightings.close(pending, close);
         } else if (step instanceof Step.Presence presence) {
-            Sightings.presence(pending, presence);
+            sightings.presence(pending, presence, cause.at());
         } else if (step instanceof Step.Recompare recompare) {
             recompare(pending, recompare.facts(), cause.kind() == Change.Kind.ADOPTION);
         } else if (step instanceof Step.Review review) {

@@ -12,6 +12,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -169,7 +170,7 @@ final class Doubts {
         Pending stored = forks.get(Answer.STORE);
         boolean asksMore = stored != null && stored.get(open.id()).status() == Status.WAITING;
         Case withLosses = open.losing(corrections.in(pending, forks.values(), open.id()));
-        Message text = text(withLosses, doubled, asksMore, moves);
+        Message text = text(withLosses, absences(pending, open), doubled, asksMore, moves);
         Doubt doubt = new Doubt(
                 open.topic(),
                 scope,
@@ -183,19 +184,71 @@ final class Doubts {
         Doubt offered = rules.hasSeries() || version.status() != Status.WAITING
                 ? doubt
                 : ReleasedChoices.of(doubt, version, open.findings(), rows);
-        return LostCorrections.offer(offered, version, withLosses.findings());
+        return forFolder(pending, open, LostCorrections.offer(offered, version, withLosses.findings()));
+    }
+
+    /** Whether a version waits although its content was deleted or overwritten. Without a series, no one reviews its question. */
+    boolean hasLeft(Pending pending, Version version) {
+        return rules.hasSeries()
+                && version.status() == Status.WAITING
+                && !pending.isInFolder(version)
+                && WaitingCorrections.base(pending, version).isEmpty();
+    }
+
+    /** What a waiting version's question says about content that has left the folder. The findings name what it has overwritten itself. */
+    private List<Message> absences(Pending pending, Case open) {
+        Version version = pending.get(open.id());
+        List<Message> reasons = new ArrayList<>();
+        if (hasLeft(pending, version)) {
+            reasons.add(pending.isDeleted(version) ? Message.of("doubt.deleted") : Message.of("doubt.overwritten"));
+        }
+        List<String> names = absentOthers(pending, open)
+                .filter(other -> !other.path().equals(version.path()))
+                .map(Version::name)
+                .distinct()
+                .toList();
+        if (!names.isEmpty()) {
+            reasons.add(Message.of("doubt.others-left").with("files", Phrases.first(names, MAX_REASONS)));
+        }
+        return reasons;
+    }
+
+    private Stream<Version> absentOthers(Pending pending, Case open) {
+        return open.others().stream()
+                .filter(id -> rules.hasSeries()
+                        && !id.equals(open.id())
+                        && pending.get(open.id()).status() == Status.WAITING)
+                .map(pending::get)
+                .filter(other -> !pending.isInFolder(other));
+    }
+
+    /** Recommends no content that has left the folder. The answers keep their order, since the question keeps its id. */
+    private Doubt forFolder(Pending pending, Case open, Doubt doubt) throws IOException {
+        if (hasLeft(pending, pending.get(open.id()))) {
+            boolean isRedundant = !open.findings().isEmpty() && countsElsewhere(pending, open);
+            return doubt.recommending(Optional.of(Answer.REFUSE).filter(any -> isRedundant));
+        }
+        return doubt.recommended() == Answer.REFUSE
+                        && absentOthers(pending, open).findAny().isPresent()
+                ? doubt.recommending(Optional.empty())
+                : doubt;
     }
 
     /** What is left of the question of a waiting version whose findings are gone. */
     Doubt settled(Pending pending, Case open, Doubt before) throws IOException {
         Effect effect = effects.of(pending, open.trial());
-        return new Doubt(
-                before.topic(),
-                scope(open, List.of(effect), List.of()),
-                Message.of("doubt.question").with("reasons", Message.of("doubt.settled")),
-                List.of(),
-                before.foreign(),
-                List.of(new Doubt.Option(Answer.STORE, effect), new Doubt.Option(Answer.REFUSE, Effect.NONE)));
+        List<Message> reasons = new ArrayList<>(absences(pending, open));
+        reasons.add(Message.of("doubt.settled"));
+        return forFolder(
+                pending,
+                open,
+                new Doubt(
+                        before.topic(),
+                        scope(open, List.of(effect), List.of()),
+                        Message.of("doubt.question").with("reasons", Message.all(reasons)),
+                        List.of(),
+                        before.foreign(),
+                        List.of(new Doubt.Option(Answer.STORE, effect), new Doubt.Option(Answer.REFUSE, Effect.NONE))));
     }
 
     /** The question of a waiting version without findings; empty if it alters no closed period. */
@@ -205,13 +258,24 @@ final class Doubts {
             return Optional.empty();
         }
         Effect effect = effects.of(pending, open.trial());
-        return Optional.of(new Doubt(
-                Topic.CLOSED,
-                scope(open, List.of(effect), moves),
-                lateText(pending, pending.get(open.id()), Closing.Move.inWords(moves)),
-                List.of(),
-                true,
-                List.of(new Doubt.Option(Answer.STORE, effect), new Doubt.Option(Answer.REFUSE, Effect.NONE))));
+        Message text = lateText(pending, pending.get(open.id()), Closing.Move.inWords(moves));
+        return Optional.of(forFolder(
+                pending,
+                open,
+                new Doubt(
+                        Topic.CLOSED,
+                        scope(open, List.of(effect), moves),
+                        absences(pending, open).stream()
+                                .findFirst()
+                                .map(reason -> Message.of("doubt.after-absence")
+                                        .with("reason", reason)
+                                        .with("question", text))
+                                .orElse(text),
+                        List.of(),
+                        true,
+                        List.of(
+                                new Doubt.Option(Answer.STORE, effect),
+                                new Doubt.Option(Answer.REFUSE, Effect.NONE)))));
     }
 
     private static Message lateText(Pending pending, Version version, Message moves) {
@@ -278,13 +342,15 @@ final class Doubts {
         return count;
     }
 
-    private static Message text(Case open, long doubled, boolean asksMore, List<Closing.Move> moves) {
+    private static Message text(
+            Case open, List<Message> absences, long doubled, boolean asksMore, List<Closing.Move> moves) {
         List<Message> all =
                 open.findings().stream().map(Finding::text).distinct().toList();
         List<Message> reasons = new ArrayList<>(all.stream().limit(MAX_REASONS).toList());
         if (all.size() > MAX_REASONS) {
             reasons.add(Message.of("doubt.more").with("count", all.size() - MAX_REASONS));
         }
+        reasons.addAll(absences);
         if (doubled > 0) {
             reasons.add(Message.of("doubt.unpaired").with("rows", doubled));
         }

@@ -56,6 +56,22 @@ record Finding(
         return new Finding(topic, other, rows, weight, recommended, text);
     }
 
+    /** The doubted version seems to be the other one with another date or sender. */
+    static Finding ofSuccessor(Rules rules, Version other, Message text) {
+        return new Finding(
+                Doubt.Topic.NAME_REUSED,
+                other,
+                other.stored().rows(),
+                rules.policy().ofConflict(),
+                Doubt.Answer.REPLACE,
+                text);
+    }
+
+    /** Whether it is {@link #ofSuccessor}. */
+    boolean isOfSuccessor() {
+        return topic == Doubt.Topic.NAME_REUSED && recommended == Doubt.Answer.REPLACE;
+    }
+
     static Finding uncompared(Version damaged) {
         return of(Doubt.Topic.UNCOMPARED, damaged, 0, DoubtPolicy.Effect.AMBER, Doubt.Answer.STORE);
     }
@@ -103,7 +119,7 @@ record Finding(
         return topic == Doubt.Topic.FEWER_ROWS && 2 * rows > other.stored().rows();
     }
 
-    private static Message named(Version version) {
+    static Message named(Version version) {
         return version.facts()
                 .span()
                 .map(span -> Message.of("doubt.file-with-span")
@@ -131,6 +147,9 @@ record Finding(
                 && answer != Doubt.Answer.ADD
                 && (recommendsNone || answer != recommended)) {
             return false;
+        }
+        if (isOfSuccessor()) {
+            return answer == Doubt.Answer.REPLACE && !recommendsNone;
         }
         return answer == Doubt.Answer.REPLACE
                 ? topic != Doubt.Topic.REPEATS || 2 * rows >= other.stored().rows()

@@ -149,7 +149,7 @@ final class Interventions {
         return lines;
     }
 
-    private static boolean isActive(Version version) {
+    static boolean isActive(Version version) {
         return version.status() == Status.ACCEPTED || version.status() == Status.WAITING;
     }
 

@@ -187,6 +187,27 @@ final class Pending {
                 .findFirst();
     }
 
+    /** Whether a path holds the bytes of a version. Files that Landfall has removed itself do so until their name is used again. */
+    boolean isInFolder(Version version) {
+        return version.stored().file().wasCollected()
+                || copyOf(version).isPresent()
+                || place(version.path())
+                        .filter(place -> !place.gone() && holds(place, version))
+                        .isPresent();
+    }
+
+    /** Whether a version has left the folder with its file, and not because that was overwritten. */
+    boolean isDeleted(Version version) {
+        return !isInFolder(version)
+                && place(version.path()).filter(place -> holds(place, version)).isPresent();
+    }
+
+    private boolean holds(Place place, Version version) {
+        return find(place.version())
+                .filter(held -> held.id().equals(version.id()) || held.rereads(version))
+                .isPresent();
+    }
+
     /** False if no version with corrections is wanted. It does not scan the others. */
     boolean mayHaveCorrected(Predicate<Version> wanted) {
         return corrected.stream().anyMatch(wanted)

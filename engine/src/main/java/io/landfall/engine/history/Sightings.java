@@ -19,8 +19,12 @@ final class Sightings {
     private final Rules rules;
     private final Displacement displacement;
     private final Admission admission;
+    private final Succession succession;
+    private final Moves moves;
 
-    Sightings(Rules rules, Displacement displacement, Admission admission) {
+    Sightings(Rules rules, Displacement displacement, Admission admission, Succession succession) {
+        this.succession = succession;
+        this.moves = new Moves(rules, displacement);
         this.rules = rules;
         this.displacement = displacement;
         this.admission = admission;
@@ -154,14 +158,21 @@ final class Sightings {
     }
 
     void repeat(Pending pending, Step.Repeat seen) throws IOException {
-        String path = seen.file().fileId();
-        Optional<Version> head = pending.place(path).flatMap(place -> pending.find(place.version()));
+        Optional<Version> head = pending.place(seen.file().fileId()).flatMap(place -> pending.find(place.version()));
+        Optional<Version> known = pending.find(seen.version());
+        boolean wasAway = known.filter(version -> !pending.isInFolder(version)).isPresent();
         see(pending, seen.file(), seen.unit(), seen.version());
-        if (pending.find(seen.version()).isEmpty()
-                || head.filter(held -> held.id().equals(seen.version())).isPresent()) {
-            return;
+        if (known.isPresent() && !known.equals(head)) {
+            place(pending, seen, known.get(), head);
         }
-        Version version = pending.get(seen.version());
+        if (wasAway) {
+            comeBack(pending, pending.get(seen.version()));
+        }
+    }
+
+    /** Known bytes are at a path that held others, or none. */
+    private void place(Pending pending, Step.Repeat seen, Version version, Optional<Version> head) throws IOException {
+        String path = seen.file().fileId();
         boolean isBack = version.path().equals(path)
                 || head.filter(held -> held.path().equals(path)
                                 && held.decision()
@@ -191,8 +202,25 @@ final class Sightings {
             admission.admit(pending, version.id(), Map.of());
         } else if (isBack && version.status() == Status.ACCEPTED && head.isPresent()) {
             putBack(pending, version, head.get());
-        } else if (hasLeft && !wasEdited) {
-            WaitingCorrections.move(pending, version, seen.file());
+        } else if (hasLeft && (!wasEdited || holds(pending, version.path(), version))) {
+            move(pending, version, seen.file());
+        }
+    }
+
+    /** What counts in place of a renamed version moves with it, so that the next edit replaces that. */
+    private void move(Pending pending, Version version, FileRef to) throws IOException {
+        if (holds(pending, version.path(), version)) {
+            for (Version counting : succession.countingFor(pending, version)) {
+                WaitingCorrections.move(pending, counting, to);
+            }
+        }
+        WaitingCorrections.move(pending, version, to);
+    }
+
+    private void comeBack(Pending pending, Version version) throws IOException {
+        if (moves.wasMovedAway(pending, version)) {
+            displacement.set(pending, version.id(), Status.WAITING, "");
+            admission.admit(pending, version.id(), Map.of());
         }
     }
 
@@ -271,15 +299,28 @@ final class Sightings {
                 false));
     }
 
-    static void presence(Pending pending, Step.Presence step) {
-        pending.place(step.path()).ifPresent(place -> {
-            pending.put(new Place(place.file(), place.unit(), place.outcome(), place.version(), step.gone()));
-            pending.find(place.version())
-                    .filter(held ->
-                            pending.place(held.path()).filter(Place::gone).isPresent())
-                    .map(held -> WaitingCorrections.base(pending, held).orElse(held))
-                    .ifPresent(held -> pending.copyOf(held)
-                            .ifPresent(copy -> WaitingCorrections.move(pending, held, copy.file())));
-        });
+    void presence(Pending pending, Step.Presence step, Instant now) throws IOException {
+        Optional<Place> known = pending.place(step.path());
+        if (known.isEmpty()) {
+            return;
+        }
+        Place place = known.get();
+        Optional<Version> held = pending.find(place.version());
+        boolean wasAway = held.filter(version -> !pending.isInFolder(version)).isPresent();
+        pending.put(new Place(place.file(), place.unit(), place.outcome(), place.version(), step.gone()));
+        if (held.isEmpty()) {
+            return;
+        }
+        Version version = WaitingCorrections.base(pending, held.get()).orElse(held.get());
+        Optional<Place> copy = pending.copyOf(version);
+        if (copy.isPresent()
+                && pending.place(version.path()).filter(Place::gone).isPresent()) {
+            move(pending, version, copy.get().file());
+        } else if (step.gone()) {
+            moves.leave(pending, version, now);
+        }
+        if (wasAway && !step.gone()) {
+            comeBack(pending, pending.get(version.id()));
+        }
     }
 }

@@ -9,8 +9,11 @@ import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.history.VersionRows.Selection;
 import java.io.IOException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -136,6 +139,10 @@ final class Succession {
 
     /** What holds even if the version waits: it ends the waiting ones that it edits, and those that were renamed leave its path. */
     void clearPath(Pending pending, Version version) throws IOException {
+        for (Version waiting :
+                redated(pending, version, Status.WAITING).stream().toList()) {
+            displacement.set(pending, waiting.id(), Status.EDITED, "");
+        }
         for (Version before : earlier(pending, version, Set.of(Status.ACCEPTED, Status.WAITING))) {
             Optional<Place> copy = pending.copyOf(before);
             if (copy.isEmpty() && before.status() == Status.ACCEPTED) {
@@ -195,6 +202,11 @@ final class Succession {
             }
             return withEarlierLosses(pending, version, edited.get());
         }
+        Optional<Version> redated = redated(pending, version, Status.ACCEPTED);
+        if (redated.isPresent()) {
+            Message text = Message.of("doubt.redated").with("file", Finding.named(redated.get()));
+            return List.of(Finding.ofSuccessor(rules, redated.get(), text));
+        }
         // A path that has several versions was asked about before.
         if (relations.size() != 1
                 || pending.at(version.path()).stream()
@@ -204,11 +216,80 @@ final class Succession {
             return List.of();
         }
         if (rules.hasSeries()) {
-            return relations.get(0).loss().stream().toList();
+            Finding reused = relations.get(0).loss().orElseThrow();
+            return List.of(isNextPeriod(version, reused.other()) ? reused : reused.withoutRecommendation());
         }
         displacement.set(pending, relations.get(0).before().id(), Status.OVERWRITTEN, version.id());
         joinLine(pending, version, doubtedLosses(pending, relations.get(0).before()));
         return withEarlierLosses(pending, version, relations.get(0));
+    }
+
+    /**
+     * The last version of a path with a status, if a new one has its figures under an earlier date, or under the same day of another
+     * year. Equal figures of a later month may be rents.
+     */
+    private Optional<Version> redated(Pending pending, Version version, Status status) throws IOException {
+        if (!rules.hasSeries()
+                || version.stored().file().wasCollected()
+                || version.stored().rows() == 0) {
+            return Optional.empty();
+        }
+        Optional<Version> last = pending.at(version.path()).stream()
+                .filter(other -> other.status() == status && !other.id().equals(version.id()))
+                .max(Version.BY_TURN)
+                .filter(other -> !pending.isInFolder(other)
+                        && (pending.isInFolder(version) || pending.isDeleted(version))
+                        && Links.between(version, other).isEmpty()
+                        && !WaitingCorrections.isCorrection(pending, other));
+        Optional<LocalDate> now = lastDay(version);
+        Optional<LocalDate> then = last.flatMap(Succession::lastDay);
+        if (now.isEmpty() || then.isEmpty() || now.equals(then)) {
+            return Optional.empty();
+        }
+        boolean isMended = now.get().isBefore(then.get())
+                || now.get().withYear(then.get().getYear()).equals(then.get());
+        return isMended && hasFigures(version, last.orElseThrow()) ? last : Optional.empty();
+    }
+
+    private static Optional<LocalDate> lastDay(Version version) {
+        return version.facts()
+                .date()
+                .or(() -> version.facts().span().map(Span::last))
+                .map(LocalDateTime::toLocalDate);
+    }
+
+    /** Whether two versions have as many rows, and the same totals. */
+    private boolean hasFigures(Version version, Version other) throws IOException {
+        if (version.stored().rows() != other.stored().rows()) {
+            return false;
+        }
+        List<Effect.Difference> totals = rows.totals(List.of(new Selection(version, RowSet.ALL)));
+        return !totals.isEmpty() && totals.equals(rows.totals(List.of(new Selection(other, RowSet.ALL))));
+    }
+
+    /** Only then is it safe to keep what a version has overwritten. Otherwise that may have been the wrong file, or had wrong dates. */
+    private boolean isNextPeriod(Version version, Version before) throws IOException {
+        boolean isLater = version.facts()
+                .span()
+                .flatMap(now -> before.facts().span().map(then -> hasMovedOn(now, then)))
+                .or(() -> lastDay(version).flatMap(now -> lastDay(before).map(now::isAfter)))
+                .orElse(false);
+        return Rules.areOfTwoSenders(version, before) || (isLater && !hasFigures(version, before));
+    }
+
+    /** The accepted versions of its path that count in place of an edit, since that waits, was left out, or was taken back. */
+    List<Version> countingFor(Pending pending, Version edit) throws IOException {
+        if (edit.status() == Status.ACCEPTED) {
+            return List.of();
+        }
+        List<Version> found =
+                new ArrayList<>(redated(pending, edit, Status.ACCEPTED).stream().toList());
+        for (Version before : earlier(pending, edit, Set.of(Status.ACCEPTED))) {
+            if (!pending.isInFolder(before) && relate(edit, before).isEdit()) {
+                found.add(before);
+            }
+        }
+        return found;
     }
 
     /** Whether a version is an edit of an accepted one of its path, other than these. */

@@ -15,6 +15,7 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
+import io.landfall.engine.date.FileDates;
 import io.landfall.engine.history.HistoryModel.Content;
 import io.landfall.engine.history.rows.StoredTables;
 import io.landfall.engine.history.rows.StoredVersionRows;
@@ -57,7 +58,8 @@ final class MemoryWriter implements HistoryWriter {
         Optional<Version> known = Decide.known(
                 state,
                 rules,
-                new Decide.Sighting(file, "bytes " + content.bytes(), "", sender(path), Optional.empty()));
+                new Decide.Sighting(
+                        file, "bytes " + content.bytes(), "", sender(path), FileDates.ofPath(rules.contract(), path)));
         commit(
                 Change.Kind.ARRIVAL,
                 known.isPresent()
@@ -95,7 +97,9 @@ final class MemoryWriter implements HistoryWriter {
         LedgerEntry entry = tables.store(rules.contract(), file, csv)
                 .content(Optional.empty(), "bytes " + content.bytes())
                 .version(csv.length(), Instant.ofEpochSecond(content.modified()))
-                .time(LedgerEntry.SEALED, Instant.ofEpochSecond(content.modified()))
+                .time(
+                        LedgerEntry.SEALED,
+                        Instant.ofEpochSecond(content.modified()).plusMillis(state.number()))
                 .companions(companions, Map.of())
                 .build();
         tables.seal(List.of(entry));
@@ -107,7 +111,9 @@ final class MemoryWriter implements HistoryWriter {
                 new Version.Facts(
                         sender(file.name()),
                         span,
-                        span.map(Span::last).filter(any -> rules.hasSeries() && !rules.is(SeriesRules.Kind.ADDITIONS)),
+                        FileDates.ofPath(rules.contract(), file.name())
+                                .or(() -> span.map(Span::last)
+                                        .filter(any -> rules.hasSeries() && !rules.is(SeriesRules.Kind.ADDITIONS))),
                         rows.delivery(Version.Stored.of(entry))));
     }
 

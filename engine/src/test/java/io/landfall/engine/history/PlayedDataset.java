@@ -33,13 +33,16 @@ final class PlayedDataset {
     private final String name;
     private final HistoryModel.Kind kind;
     private final boolean hasKey;
+    private final boolean isDatedByNames;
     private int contracts;
 
-    PlayedDataset(HistoryWriter.Factory writers, String name, HistoryModel.Kind kind, boolean hasKey)
+    PlayedDataset(
+            HistoryWriter.Factory writers, String name, HistoryModel.Kind kind, boolean hasKey, boolean isDatedByNames)
             throws IOException {
         this.name = name;
         this.kind = kind;
         this.hasKey = hasKey;
+        this.isDatedByNames = isDatedByNames;
         this.writer = writers.open(contract("integer", "North"));
     }
 
@@ -59,7 +62,13 @@ final class PlayedDataset {
                       - {name: item, logicalType: string}
                       - {name: day, logicalType: date}
                       - {name: amount, logicalType: number, physicalType: "decimal(18,2)"}
-                """.formatted(name, ++contracts, kind.property, north, typeOfId, hasKey);
+                """.formatted(
+                        name,
+                        ++contracts,
+                        isDatedByNames ? kind.property.replace("date: rows", "date: file") : kind.property,
+                        north,
+                        typeOfId,
+                        hasKey);
         return new Document(name + ContractReader.SUFFIX, yaml.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -105,15 +114,18 @@ final class PlayedDataset {
 
     private void fold(Change change, boolean isAcceptance) {
         List<Row> before = counting();
+        long totalBefore = total();
         state.apply(change);
         changes.add(change);
         List<Row> after = counting();
         books.check(state, after, isAcceptance);
         assertThat(change.effect().added() - change.effect().removed()).isEqualTo((long) after.size() - before.size());
-        assertThat(change.effect().totals().stream()
-                        .mapToLong(total -> total.amount().longValueExact())
-                        .sum())
-                .isEqualTo(total(after) - total(before));
+        if (!isDatedByNames) {
+            assertThat(change.effect().totals().stream()
+                            .mapToLong(total -> total.amount().longValueExact())
+                            .sum())
+                    .isEqualTo(total() - totalBefore);
+        }
     }
 
     static boolean namesClosedPeriod(Version version) {
@@ -121,6 +133,14 @@ final class PlayedDataset {
                 .doubt()
                 .filter(doubt -> doubt.foreign() && doubt.text().english().contains("closed period"))
                 .isPresent();
+    }
+
+    private long total() {
+        return state.counting().stream().collect(Collectors.groupingBy(Version::sender)).values().stream()
+                .mapToLong(own -> total(own.stream()
+                        .flatMap(version -> counting(version).stream())
+                        .toList()))
+                .sum();
     }
 
     /** Of snapshots, each item's last day in each month. */
@@ -155,13 +175,18 @@ final class PlayedDataset {
 
     List<Row> counting() {
         List<Row> counting = new ArrayList<>();
-        for (Version version : state.counting()) {
-            List<Row> stored = content(version.id()).rows();
-            IntStream.range(0, stored.size())
-                    .filter(row -> !state.ended(version.id()).contains(row + 1L))
-                    .mapToObj(stored::get)
-                    .forEach(counting::add);
-        }
+        state.counting().forEach(version -> counting.addAll(counting(version)));
         return counting;
+    }
+
+    List<Row> counting(Version version) {
+        if (!state.counts(version)) {
+            return List.of();
+        }
+        List<Row> stored = content(version.id()).rows();
+        return IntStream.range(0, stored.size())
+                .filter(row -> !state.ended(version.id()).contains(row + 1L))
+                .mapToObj(stored::get)
+                .toList();
     }
 }

@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Plays seeded histories on a writer. {@code -Dhistories=n} plays more or fewer, and {@code -Dseed=n} begins at another. */
 public final class RandomHistories {
@@ -56,14 +57,27 @@ public final class RandomHistories {
         assertThat(acceptances).isGreaterThanOrEqualTo(count / 2);
     }
 
+    /** Against {@link FolderAgreement}. */
+    public void assertFoldersAgree(int histories) throws IOException {
+        for (int i = 0; i < Integer.getInteger("histories", histories) && failures.size() < MAX_FAILURES; i++) {
+            try (RandomFolder history = new RandomFolder(writers, first + i)) {
+                note(first + i, history.story, catchThrowable(history::play));
+            }
+        }
+        assertThat(failures).isEmpty();
+    }
+
     private void play(int seed, Play play) throws IOException {
         try (RandomHistory history = new RandomHistory(writers, seed)) {
-            Throwable failure = catchThrowable(() -> play.on(history));
+            note(seed, history.story, catchThrowable(() -> play.on(history)));
             given.addAll(history.given);
-            if (failure != null) {
-                failures.add("\nseed " + seed + ": " + String.join("\n  ", history.story) + "\n" + failure + " at "
-                        + Arrays.stream(failure.getStackTrace()).limit(5).toList());
-            }
+        }
+    }
+
+    private void note(int seed, List<String> story, @Nullable Throwable failure) {
+        if (failure != null) {
+            failures.add("\nseed " + seed + ": " + String.join("\n  ", story) + "\n" + failure + " at "
+                    + Arrays.stream(failure.getStackTrace()).limit(5).toList());
         }
     }
 }

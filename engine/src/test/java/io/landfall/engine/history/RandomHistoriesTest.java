@@ -23,6 +23,17 @@ class RandomHistoriesTest {
     }
 
     @Test
+    void countsWhatTheFolderHasOrNamesTheReason() throws IOException {
+        histories().assertFoldersAgree(60);
+    }
+
+    @Test
+    @Tag("long")
+    void manyMoreFoldersAgree() throws IOException {
+        histories().assertFoldersAgree(1_000);
+    }
+
+    @Test
     @Tag("long")
     void countsThemInManyMoreHistories() throws IOException {
         histories().assertRowsOfTheModel(1_000);

@@ -32,6 +32,8 @@ final class RandomHistory implements AutoCloseable {
     final List<String> story = new ArrayList<>();
     final Set<Doubt.Answer> given = new HashSet<>();
 
+    private final HistoryWriter.Factory writers;
+    private final int seed;
     private final Random random;
     private final Kind kind;
     private final boolean hasKey;
@@ -56,7 +58,9 @@ final class RandomHistory implements AutoCloseable {
         kind = List.of(Kind.values()).get(seed % Kind.values().length);
         hasKey = kind.name().endsWith("KEY") || random.nextBoolean();
         hasOneName = random.nextInt(4) == 0;
-        dataset = new PlayedDataset(writers, "history-" + seed, kind, hasKey);
+        dataset = new PlayedDataset(writers, "history-" + seed, kind, hasKey, false);
+        this.writers = writers;
+        this.seed = seed;
         story.add(kind + (hasKey ? " with a key" : " without a key"));
     }
 
@@ -82,6 +86,12 @@ final class RandomHistory implements AutoCloseable {
         settle();
         if (!folder.isEmpty()) {
             giveBack(any(List.copyOf(folder.keySet())));
+        }
+        PlayedDataset fresh = new PlayedDataset(writers, "fresh-" + seed, kind, hasKey, false);
+        try {
+            new FolderAgreement(kind, dataset).assertAgreesWith(fresh, folder);
+        } finally {
+            fresh.writer.close();
         }
     }
 

@@ -47,9 +47,11 @@ final class SmallDataset {
     /** What the last change asked of the stored rows. */
     final List<String> calls = new ArrayList<>();
 
+    final List<Change> changes = new ArrayList<>();
     final MissingBlocks blocks;
 
     Instant clock = Instant.parse("2026-06-01T00:00:00Z");
+    private Optional<Instant> keptTime = Optional.empty();
     private final Path root;
     private final StoredTables tables;
     private final Rules rules;
@@ -114,6 +116,22 @@ final class SmallDataset {
         return state.place(version.path()).orElseThrow().version();
     }
 
+    /** The content of a version arrives under another name, with its time of modification. */
+    String copy(String id, String name) throws Exception {
+        Version version = state.version(id).orElseThrow();
+        keptTime = Optional.of(version.modified());
+        String copy = put(name, lines(version).toArray(String[]::new));
+        keptTime = Optional.empty();
+        return copy;
+    }
+
+    /** Brings all open questions up to date, as the job does for the outdated ones. */
+    void review() throws Exception {
+        for (Version version : state.doubted()) {
+            commit(new Step.Review(version.id(), lasting));
+        }
+    }
+
     /** Stores the contents of one name in turn as release 1.1 did, and upgrades. Returns the id of the last. */
     String adopt(String name, List<List<String>> contents) throws Exception {
         for (List<String> rows : contents) {
@@ -159,7 +177,7 @@ final class SmallDataset {
         clock = clock.plusSeconds(60);
         FileRef file = new FileRef("sales", FileRef.idOf("sales", name), lines.size() + 1, name);
         LedgerEntry entry = tables.store(written, file, header + "\n" + String.join("\n", rows))
-                .version(1, clock)
+                .version(1, keptTime.orElse(clock))
                 .time(LedgerEntry.SEALED, clock)
                 .build();
         tables.seal(List.of(entry));
@@ -222,6 +240,7 @@ final class SmallDataset {
         Change change = new Decide(rules, watched)
                 .change(state, new Change.Cause(kind, "", clock, "", Message.NONE, 0), List.of(step));
         state.apply(change);
+        changes.add(change);
         return change;
     }
 

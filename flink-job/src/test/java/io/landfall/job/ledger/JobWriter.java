@@ -127,6 +127,16 @@ final class JobWriter implements HistoryWriter {
                     .with(Argument.FILE_ID, generationOf(replace.version()).fileId())
                     .with(Argument.OTHER, generationOf(replace.other()).fileId()));
         } else {
+            if (step instanceof Step.Presence left) {
+                String name = Commits.of(job.store())
+                        .read(
+                                dataset,
+                                state -> state.place(left.path())
+                                        .orElseThrow()
+                                        .file()
+                                        .name());
+                Files.deleteIfExists(inbox.resolve(name));
+            }
             // No command notes a deletion or reviews one version.
             passOn(Commits.of(job.store())
                     .commit(dataset, Committed.cause(why, Instant.now()), List.of(step))

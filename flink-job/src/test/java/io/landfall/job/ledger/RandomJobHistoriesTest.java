@@ -40,6 +40,17 @@ class RandomJobHistoriesTest {
     }
 
     @Test
+    void countsWhatTheFolderHasOrNamesTheReason() throws IOException {
+        histories().assertFoldersAgree(3);
+    }
+
+    @Test
+    @Tag("long")
+    void manyMoreFoldersAgree() throws IOException {
+        histories().assertFoldersAgree(100);
+    }
+
+    @Test
     @Tag("long")
     void countsTheRowsOfTheModelInManyMoreHistories() throws IOException {
         histories().assertRowsOfTheModel(300);

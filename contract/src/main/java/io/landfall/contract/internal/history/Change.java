@@ -101,7 +101,8 @@ public record Change(
             case ARRIVAL, ANSWER, CORRECTION, REPROCESSING, WITHDRAWAL, RESTORATION, UNDO, REVIEW ->
                 versions.stream().anyMatch(version -> version.status() != Decision.Status.ERASED);
             case CONTRACT -> held().isEmpty();
-            case EXPIRY, ERASURE, ADOPTION, RECOVERY, FOLDER, CLOSING -> false;
+            case FOLDER -> !effect.equals(Effect.NONE);
+            case EXPIRY, ERASURE, ADOPTION, RECOVERY, CLOSING -> false;
         };
     }
 

@@ -132,6 +132,11 @@ public record Doubt(
         return recommendsNone ? Optional.empty() : Optional.of(recommended);
     }
 
+    /** With another recommendation, or with none. */
+    public Doubt recommending(Optional<Answer> answer) {
+        return new Doubt(topic, scope, text, others, foreign, options, answer.orElse(recommended), answer.isEmpty());
+    }
+
     /** No longer about one version. Its text and answers need a review then. */
     public Doubt without(String other) {
         return new Doubt(

@@ -29,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +133,7 @@ final class FolderPresence {
         }
         List<Place> differing = known.stream()
                 .filter(place -> missing.get().contains(name(place)) != place.gone())
+                .sorted(Comparator.comparing(Place::gone)) // a file that moves back has left its other name
                 .toList();
         List<Step> steps = new ArrayList<>();
         for (Known file : commits.read(dataset, state -> withVersions(state, differing))) {
