@@ -48,6 +48,10 @@ public final class DatedFile {
         this.content = content;
     }
 
+    public String path() {
+        return path;
+    }
+
     String name() {
         return path.substring(path.lastIndexOf('/') + 1);
     }

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,7 +32,7 @@ final class MissingDate {
     /** Those of the neighbours, in their order. */
     private final List<LocalDateTime> dates;
 
-    /** A sender with one dated file is taken to deliver as often as the others. */
+    /** A month, if files are for months. A sender with one dated file is taken to deliver as often as the others. */
     private final Period step;
 
     private final boolean hasSequence;
@@ -47,7 +48,13 @@ final class MissingDate {
         List<LocalDateTime> sequence =
                 dates.size() > 1 ? dates : dates(arrival.dataset().get());
         this.hasSequence = !dates.isEmpty() && sequence.size() > 1;
-        this.step = step(sequence);
+        this.step = neighbours.stream()
+                .filter(other -> other.date.isPresent())
+                .findFirst()
+                .flatMap(other -> other.stated(FileDates.source(contract)))
+                .map(period -> Period.between(period.first(), period.last().plusDays(1)))
+                .filter(Period.ofMonths(1)::equals)
+                .orElseGet(() -> step(sequence));
     }
 
     private static List<LocalDateTime> dates(List<DatedFile> files) {
@@ -79,13 +86,15 @@ final class MissingDate {
             return reliable.get(0).date();
         }
         offerCopy();
-        stated.forEach(date -> offer(date.date(), file.text(date.place()).label(date), false));
         if (!dates.isEmpty()) {
             DatedText name = file.text(DateSource.FILE);
             name.monthNear(dates.get(dates.size() - 1))
                     .ifPresent(month -> offer(month.date(), name.label(month), fitsSequence(month.date())));
         }
-        offerSequence(choices.isEmpty());
+        boolean isOpen = choices.isEmpty();
+        stated.forEach(date -> offer(date.date(), file.text(date.place()).label(date), false));
+        offerSequence(date ->
+                isOpen && stated.stream().allMatch(other -> other.overlaps(date.toLocalDate(), date.toLocalDate())));
         LocalDateTime modified = LocalDateTime.ofInstant(
                         arrival.modified(), TotalRules.of(contract).zone())
                 .truncatedTo(ChronoUnit.DAYS);
@@ -127,7 +136,7 @@ final class MissingDate {
     }
 
     /** The only gap among the neighbours, and the dates after and before them. */
-    private void offerSequence(boolean mayRecommend) {
+    private void offerSequence(Predicate<LocalDateTime> mayRecommend) {
         if (!hasSequence) {
             return;
         }
@@ -137,9 +146,12 @@ final class MissingDate {
         gap().ifPresent(date -> offer(
                 date,
                 Message.of("date.of-gap").with("date", DatedText.inWords(date)),
-                mayRecommend && !isLatest && !isVariant));
+                mayRecommend.test(date) && !isLatest && !isVariant));
         LocalDateTime next = moved(dates.get(dates.size() - 1), 1);
-        offer(next, Message.of("date.after-last").with("date", DatedText.inWords(next)), mayRecommend && isLatest);
+        offer(
+                next,
+                Message.of("date.after-last").with("date", DatedText.inWords(next)),
+                mayRecommend.test(next) && isLatest);
         LocalDateTime before = moved(dates.get(0), -1);
         offer(before, Message.of("date.before-first").with("date", DatedText.inWords(before)), false);
     }

@@ -63,7 +63,10 @@ final class DraftSenders {
                 .map(column -> byColumn(files, column));
         // Shops may have the very same prices, and no total suffers if these are copies after all.
         boolean mayRepeat = contract.overview().sums().isEmpty()
-                && contract.columns().stream().anyMatch(column -> Vocabulary.occursIn(Meaning.LEVEL, column.source()));
+                && Stream.concat(
+                                contract.columns().stream().map(Column::source),
+                                Stream.of(files.get(0).sample().name()))
+                        .anyMatch(text -> Vocabulary.occursIn(Meaning.LEVEL, text));
         Stream<DraftSenders> byNames = Stream.of(byFileName(files), byFileName(files, DraftSenders::unnumbered));
         return Stream.concat(
                         byFolders(files).stream().filter(senders -> senders.isEvident(true, mayRepeat)),
@@ -252,8 +255,10 @@ final class DraftSenders {
         boolean areNamed =
                 byName.keySet().stream().map(Vocabulary::wordsOf).distinct().count() == groups.size();
         boolean areMany = areFolders && groups.size() >= MANY_FOLDERS;
-        boolean goOn =
-                dates(groups.get(Math.max(1, (groups.size() - 1) * 3 / 4))).size() > 1;
+        List<SeenFile> few = groups.get(Math.max(1, (groups.size() - 1) * 3 / 4));
+        boolean goOn = dates(longest).size() > 1
+                && few.stream().map(DraftSenders::date).distinct().count()
+                        > 1; // a file without a date is of another period
         long apart = others.stream()
                 .filter(group -> !standsBeside(group, longest, areFolders))
                 .count();

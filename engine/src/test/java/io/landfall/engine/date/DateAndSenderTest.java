@@ -108,6 +108,8 @@ class DateAndSenderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             2020 2021 2022          | bolts newest | 2023-12-31T00:00
+            2025-01 2025-03         | 2025/newest  | 2025-04-30T00:00
+            2025-01 2025-03         | 2019/newest  |
             2025-01 2025-02 2025-04 | bolts        | 2025-03-31T00:00
             2025-01 2025-02 2025-04 | bolts old    |
             2025-01 2025-02 2025-03 | bolts        |

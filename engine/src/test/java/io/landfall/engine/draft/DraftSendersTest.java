@@ -76,6 +76,16 @@ class DraftSendersTest {
     }
 
     @Test
+    void aNameWithoutADateHidesNoSender() throws IOException {
+        for (String name : List.of("Hill 2025-05", "Hill newest", "Lake 2025-05", "Lake 2025-06")) {
+            files.add(Reading.file(
+                    name + ".csv", Reading.utf8("Item,Amount\ntea," + files.size() + "\nfig,7" + files.size() + "\n")));
+        }
+
+        assertThat(draft().senders().names()).containsExactly("Hill", "Lake");
+    }
+
+    @Test
     void findsThirtyFoldersDespiteALatecomerAndAStrayFile() throws IOException {
         IntStream.range(0, 30).forEach(inn -> add("Inn " + inn + "/sales.csv", inn == 7 ? "2025-08" : "2025-05"));
         add("sales.csv", "2025-05");

@@ -46,6 +46,7 @@ import org.apache.hadoop.fs.FSDataOutputStream;
  * difference.
  */
 public final class CopyFiles {
+    private static final long MAX_PREVIEW_BYTES = 1 << 20;
     static final Message CHANGED = Message.of("file.changed");
 
     /** The mount takes its time for each file, whatever its size. */
@@ -213,6 +214,20 @@ public final class CopyFiles {
         } finally {
             reading.forEach(each -> each.cancel(true));
         }
+    }
+
+    /** The files of a claim as landing will find them; nothing is kept. A large file is not read, and has no hash. */
+    public List<CopiedFile> preview(Claim claim, DatasetContract contract) throws IOException {
+        FindSender senders = new FindSender(hdfs, claim, contract, rangeBytes);
+        List<CopiedFile> files = new ArrayList<>();
+        for (ClaimedFile file : claim.files()) {
+            files.add(
+                    file.bytes() <= MAX_PREVIEW_BYTES
+                            ? read(file, senders).copied()
+                            : new CopiedFile(file, "", Optional.empty(), Optional.empty(), Optional.empty(), List.of())
+                                    .from(contract.senders().ofPath(file.file().name())));
+        }
+        return files;
     }
 
     private SmallFile read(ClaimedFile file, FindSender senders) throws IOException {

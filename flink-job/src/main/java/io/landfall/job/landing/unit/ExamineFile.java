@@ -22,6 +22,7 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.copy.CopiedFile;
+import io.landfall.job.landing.copy.CopyFiles;
 import io.landfall.job.landing.copy.FindSender;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.OpenProofs;
@@ -41,13 +42,19 @@ final class ExamineFile {
     private final Hdfs hdfs;
     private final LandCompanions companions;
     private final EarlierReading earlier;
+    private final ClaimedNeighbours claimed;
     private final long rangeBytes;
 
-    ExamineFile(Hdfs hdfs, LandCompanions companions, long rangeBytes) {
+    ExamineFile(Hdfs hdfs, CopyFiles copies, LandCompanions companions, long rangeBytes) {
+        this.claimed = new ClaimedNeighbours(hdfs, copies);
         this.hdfs = hdfs;
         this.earlier = new EarlierReading(hdfs);
         this.companions = companions;
         this.rangeBytes = rangeBytes;
+    }
+
+    Neighbours neighbours(Claim claim, DatasetContract contract, List<CopiedFile> files) {
+        return new Neighbours(hdfs, claimed, claim, contract, files);
     }
 
     /**

@@ -109,7 +109,7 @@ public final class LandUnit {
         this.hdfs = hdfs;
         this.clock = clock;
         this.copies = new CopyFiles(hdfs, inputs, copy, settings.rangeBytes());
-        this.examining = new ExamineFile(hdfs, new LandCompanions(copy, hdfs), rangeBytes);
+        this.examining = new ExamineFile(hdfs, copies, new LandCompanions(copy, hdfs), rangeBytes);
         this.ledger = new WriteLedger(hdfs, clock);
     }
 
@@ -304,7 +304,7 @@ public final class LandUnit {
     /** Only a file that goes on makes later ones with its content duplicates. */
     private Examined examinedOnce(Claim claim, DatasetContract contract, RawCopies copied, OpenProofs proofs)
             throws IOException {
-        Neighbours neighbours = new Neighbours(hdfs, contract, copied.files());
+        Neighbours neighbours = examining.neighbours(claim, contract, copied.files());
         Map<FileRef, ExaminedFile> early = new HashMap<>();
         for (CopiedFile file : contract.arrival().companions().isEmpty() ? List.<CopiedFile>of() : copied.files()) {
             // Companions are part of the content.

@@ -8,31 +8,35 @@ import io.landfall.engine.date.DatedFile.Content;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.date.SenderCheck;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.copy.CopiedFile;
 import io.landfall.job.landing.generation.FileHistory;
 import io.landfall.job.ledger.Commits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a unit, and those of its dataset that count. They are listed once, when the date or sender of a file is in doubt. */
+/** The files of a unit, of other open units, and those that count. They are listed once, when the date or sender of a file is in doubt. */
 final class Neighbours {
     private static final Content UNKNOWN = new Content(Optional.empty(), Map.of());
 
     final SenderCheck senders;
     private final Hdfs hdfs;
+    private final ClaimedNeighbours claimed;
+    private final Claim claim;
     private final DatasetContract contract;
     private final List<CopiedFile> unit;
     private @Nullable List<DatedFile> files;
 
-    Neighbours(Hdfs hdfs, DatasetContract contract, List<CopiedFile> unit) {
+    Neighbours(Hdfs hdfs, ClaimedNeighbours claimed, Claim claim, DatasetContract contract, List<CopiedFile> unit) {
         this.hdfs = hdfs;
+        this.claimed = claimed;
+        this.claim = claim;
         this.contract = contract;
         this.unit = unit;
         this.senders = new SenderCheck(contract);
@@ -41,46 +45,53 @@ final class Neighbours {
     /** Its neighbours throw an {@link UncheckedIOException} if HDFS fails. */
     Arrival of(CopiedFile file) {
         return new Arrival(
-                file.file().name(), sender(file), file.sha256(), file.claimed().modified(), this::files);
+                file.file().name(),
+                sender(contract, file),
+                file.sha256(),
+                file.claimed().modified(),
+                this::files);
     }
 
-    private String sender(CopiedFile file) {
+    private static String sender(DatasetContract contract, CopiedFile file) {
         return file.sender().map(contract.senders()::idOf).orElse("");
+    }
+
+    static DatedFile dated(DatasetContract contract, CopiedFile file) {
+        String path = file.file().name();
+        Content content = file.inspection()
+                .map(found -> new Content(found.layout(), found.parameters()))
+                .orElse(UNKNOWN);
+        return new DatedFile(
+                contract,
+                path,
+                sender(contract, file),
+                file.isCopied() ? file.sha256() : path,
+                FileDates.unasked(contract, path, content),
+                () -> content);
     }
 
     private synchronized List<DatedFile> files() {
         if (files == null) {
-            List<DatedFile> all = new ArrayList<>();
-            Set<String> paths = new HashSet<>();
-            for (CopiedFile file : unit) {
-                String path = file.file().name();
-                Content content = file.inspection()
-                        .map(found -> new Content(found.layout(), found.parameters()))
-                        .orElse(UNKNOWN);
-                paths.add(path);
-                all.add(new DatedFile(
-                        contract,
-                        path,
-                        sender(file),
-                        file.sha256(),
-                        FileDates.unasked(contract, path, content),
-                        () -> content));
+            try {
+                files = list();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
-            counting().stream()
-                    .filter(version -> !paths.contains(version.name()))
-                    .map(this::stored)
-                    .forEach(all::add);
-            files = all;
         }
         return files;
     }
 
-    private List<Version> counting() {
-        try {
-            return Commits.of(hdfs).read(contract.dataset(), state -> List.copyOf(state.counting()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** The queue comes before the state: a file counts before it leaves the queue. */
+    private List<DatedFile> list() throws IOException {
+        Map<String, DatedFile> arriving = new LinkedHashMap<>();
+        unit.forEach(file -> arriving.put(file.file().name(), dated(contract, file)));
+        claimed.beside(claim, contract).forEach(file -> arriving.putIfAbsent(file.path(), file));
+        List<DatedFile> all = new ArrayList<>(arriving.values());
+        Commits.of(hdfs).read(contract.dataset(), state -> List.copyOf(state.counting())).stream()
+                .filter(version -> !arriving.containsKey(version.name()))
+                .map(this::stored)
+                .forEach(all::add);
+        return all;
     }
 
     private DatedFile stored(Version version) {

@@ -99,7 +99,7 @@ final class StoreWhileProving implements AutoCloseable {
         }
         Map<FileRef, CopiedFile> copies =
                 copied.files().stream().collect(Collectors.toMap(CopiedFile::file, file -> file));
-        Neighbours neighbours = new Neighbours(hdfs, contract, copied.files());
+        Neighbours neighbours = examining.neighbours(claim, contract, copied.files());
         store(files, file -> {
             CopiedFile again = inspectAgain(Objects.requireNonNull(copies.get(file)));
             return Optional.of(
