@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.engine.layout.Reading;
+import io.landfall.engine.layout.WrittenBook;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -131,5 +133,21 @@ class DraftSendersTest {
         files.add(Reading.file("a.csv", Reading.utf8(header + ",Guest\n" + values.replace(" ", ",Lee\n") + ",Kim\n")));
 
         assertThat(draft().columns().get(0).type() instanceof ColumnType.Date).isEqualTo(areDates);
+    }
+
+    @Test
+    void suchNumbersInAWorkbookAreStoredAsDays() throws IOException {
+        WrittenBook book = new WrittenBook();
+        book.sheet("Stays")
+                .row("Gebucht", "Guest", "Amount")
+                .row(20190130, "Lee", 41)
+                .row(20190131, "Kim", 17)
+                .row(20190201, "Roy", 93);
+
+        ContractDraft draft = Reading.draft(Reading.file("a.xlsx", book.as(FileFormat.XLSX)));
+
+        assertThat(draft.trial().stored().result().rows())
+                .extracting(row -> row.get(0))
+                .containsExactly("2019-01-30", "2019-01-31", "2019-02-01");
     }
 }
