@@ -320,7 +320,11 @@ final class Doubts {
                 .filter(open.answers()::contains)
                 .distinct()
                 .toList();
-        if (advised.size() > 1 && open.repeatsOtherDate(rules)) {
+        boolean isSuccessor = open.findings().stream().anyMatch(Finding::isOfSuccessor);
+        if (isSuccessor && advised.size() == 2 && advised.contains(Answer.UPDATE)) {
+            return Optional.of(Answer.UPDATE);
+        }
+        if (advised.size() > 1 && (isSuccessor || open.repeatsOtherDate(rules))) {
             return Optional.empty();
         }
         return Optional.of(
@@ -388,10 +392,12 @@ final class Doubts {
             if (finding.isOnlyAccepted()) {
                 fork.put(Links.add(fork.get(open.id()), other, Answer.STORE, finding.rows()));
             } else if (answer == Answer.REPLACE
+                    || (answer == Answer.UPDATE && finding.isOfSuccessor())
                     || (finding.topic() == Topic.FEWER_ROWS
                             && open.others().stream()
                                     .anyMatch(id -> open.trial().accepted(id).isPresent()))) {
-                // Beside a repetition, the answer is about that; a shorter edit still replaces the version before.
+                // Beside a repetition, the answer is about that; a shorter or redated edit still replaces the version
+                // before.
                 displacement.set(fork, other.id(), Status.REPLACED, open.id());
             } else if (Revival.laterEdit(other, others).isPresent()
                     && !(answer == Answer.UPDATE && !rules.key().isEmpty() && revival.isUndatedWindow(other, others))) {

@@ -32,7 +32,7 @@ final class Moves {
     Optional<Finding> follow(Pending pending, Version version) throws IOException {
         Optional<Version> origin = origin(pending, version);
         if (origin.isEmpty()) {
-            return Optional.empty();
+            return ofRefusedMove(pending, version);
         }
         Version old = origin.get();
         if (isCertain(version, old)) {
@@ -52,6 +52,22 @@ final class Moves {
                         ? Message.of("doubt.moved-uncorrected").with("file", old.name())
                         : Message.of("doubt.moved").with("file", old.name()));
         return Optional.of(isCorrected || isOfLaterDay(version, old) ? moved.withoutRecommendation() : moved);
+    }
+
+    /** If a file was left out where it had been moved to, it still counts for its old sender when it is edited. */
+    private Optional<Finding> ofRefusedMove(Pending pending, Version edit) {
+        return pending.at(edit.path()).stream()
+                .filter(moved ->
+                        moved.status() == Status.LEFT_OUT && !moved.id().equals(edit.id()))
+                .flatMap(moved -> twins(pending, moved).stream().filter(old -> isCertain(moved, old)))
+                .filter(old -> pending.counts(old)
+                        && !pending.isInFolder(old)
+                        && Succession.mayShareTime(edit, old)
+                        && Links.between(edit, old).isEmpty())
+                .findFirst()
+                .map(old -> Finding.ofSuccessor(
+                                rules, old, Message.of("doubt.moved-edited").with("file", old.name()))
+                        .withoutRecommendation());
     }
 
     /** Ends a version that has left the folder just after its bytes were accepted under another name. */

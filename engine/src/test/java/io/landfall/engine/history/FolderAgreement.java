@@ -68,19 +68,26 @@ final class FolderAgreement {
                 .toList()) {
             fresh.put(file.getKey(), file.getValue(), file.getValue().modified());
         }
+        List<Content> explaining = living.state.versions().stream()
+                .filter(this::namesReason)
+                .map(version -> living.content(version.id()))
+                .toList();
+        // A file that one dataset has left out may raise a question about another file in the other dataset.
+        Set<Integer> explained = explaining.stream().map(Content::document).collect(Collectors.toSet());
+        List<Content> open = new ArrayList<>();
+        for (Version asked : fresh.state.doubted()) {
+            if (asked.decision().doubt().orElseThrow().others().stream()
+                    .anyMatch(other -> explained.contains(fresh.content(other).document()))) {
+                open.add(fresh.content(asked.id()));
+            }
+        }
         takeRecommendations(fresh);
         List<Row> surplus = living.counting();
         List<Row> differing = new ArrayList<>(fresh.counting());
         differing.removeIf(surplus::remove);
         differing.addAll(surplus);
-        List<Content> explaining = living.state.versions().stream()
-                .filter(this::namesReason)
-                .map(version -> living.content(version.id()))
-                .toList();
         // What the folder alone leaves open, the history may know.
-        List<Content> open = fresh.state.doubted().stream()
-                .map(version -> fresh.content(version.id()))
-                .toList();
+        fresh.state.doubted().forEach(version -> open.add(fresh.content(version.id())));
         differing.removeIf(row -> explaining.stream().anyMatch(content -> concerns(content, row))
                 || open.stream().anyMatch(content -> content.rows().contains(row)));
         assertThat(differing)

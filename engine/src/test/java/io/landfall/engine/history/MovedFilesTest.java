@@ -119,6 +119,31 @@ class MovedFilesTest {
     }
 
     @Test
+    void anUpdateOfAnotherFileStillEndsTheWrongYear() throws Exception {
+        SmallDataset data = sales("series: additions");
+        data.put("before.csv", "2026-02-02,tea,7", "2026-02-09,jam,8", MARCH[0]);
+        data.put("a.csv", "2028-03-02,tea,10", "2028-03-09,jam,20", "2028-03-16,oil,30");
+        String mended = data.put("a.csv", MARCH);
+
+        data.answer(mended, data.doubt(mended).recommendation().orElseThrow());
+
+        assertThat(data.counting())
+                .containsExactly("2026-02-02,tea,7", "2026-02-09,jam,8", MARCH[0], MARCH[1], MARCH[2]);
+    }
+
+    @Test
+    void anEditOfAMovedFileThatWasLeftOutAsksAboutItsFormerVersion() throws Exception {
+        SmallDataset data = sales("series: additions", OFFICES);
+        String east = data.put("East/a.csv", MARCH);
+        data.answer(data.copy(east, "West/a.csv"), Answer.REFUSE);
+        data.delete("East/a.csv");
+
+        String edit = data.put("West/a.csv", "2026-03-02,tea,11", "2026-03-09,jam,22", "2026-03-16,oil,33");
+
+        assertThat(data.doubt(edit).others()).containsExactly(east);
+    }
+
+    @Test
     void keepingOverwrittenRowsIsRecommendedOnlyIfTheFileHasMovedOn() throws Exception {
         SmallDataset data = sales("series: additions");
         data.put("a.csv", MARCH);

@@ -101,7 +101,7 @@ final class RandomFolder implements AutoCloseable {
     private Content next(String sender) {
         today += kind == Kind.ADDITIONS ? 31 : 1 + random.nextInt(ROWS + 2);
         int first = kind == Kind.CUMULATIVE ? 0 : today - ROWS + 1;
-        int base = sender.equals("North") ? 10_000 : 20_000;
+        int base = sender.equals("North") || kind == Kind.SNAPSHOTS ? 10_000 : 20_000;
         List<Row> rows = IntStream.rangeClosed(first, today)
                 .mapToObj(day -> kind == Kind.SNAPSHOTS
                         ? new Row(base + day - first, today, random.nextInt(9_000))
