@@ -6,12 +6,12 @@ import io.landfall.engine.draft.ColumnDraft.DeclaredType;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.value.ValuesInText;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.bank.BankFormat;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.ShortestDecimal;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,10 +25,6 @@ final class ColumnTypes {
     private static final int MIN_DAYS = 3;
     private static final int MIN_DAYS_OF_MONTH = 20;
     private static final int LONGEST_SHOWN = 40;
-
-    /** A kind of something, as in {@code Cost Element} and {@code Вид оплаты}, although the other word may name an amount. */
-    private static final Pattern CLASS = Pattern.compile(
-            "(?U)\\w+ (element|type|kind|category|cent(er|re)|code)|(вид|тип|элемент|статья|код) \\w+|kosten(art|stelle)");
 
     /** Milliseconds since 1970 from 2001 to 2039. */
     private static final double LEAST_MILLIS = 1.0e12;
@@ -110,17 +106,13 @@ final class ColumnTypes {
                 || (column.isHeldAsText && !isMoney(column))
                 || (column.count(Sign.PLUS) > 0 && (isCalledSo || column.sizes().integerDigits >= MIN_CODE_LENGTH))
                 || (column.sizes().integerDigits > NumberProfile.DOUBLE_DIGITS && !isMoney(column))
-                || ((isCalledSo || namesClass(column)) && isFixed)
+                || ((isCalledSo || ValuesInText.namesClass(column.header)) && isFixed)
                 || (column.count(Sign.LETTERED) > 0
                         && column.lengths.cardinality() == 1
                         && column.lengths.length() > MIN_CODE_LENGTH
                         && !isMoney(column))
                 || (exponents > 0 && (isCalledSo || numbers < values || exponents == numbers))
                 || (numbers < values && (isCalledSo || isNumbering || isKey(column)));
-    }
-
-    private static boolean namesClass(ColumnProfile column) {
-        return CLASS.matcher(Vocabulary.wordsOf(column.header)).matches();
     }
 
     static boolean isKey(ColumnProfile column) {

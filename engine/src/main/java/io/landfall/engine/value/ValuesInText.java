@@ -25,6 +25,10 @@ public record ValuesInText(int example, boolean isOnPurpose) {
     /** Letters directly before digits make a code, such as {@code E11.9}. */
     private static final String BEFORE = "(?:[^\\d\\p{L}]{0,3}|\\D{1,5}[\\h\\p{Sc}])";
 
+    /** A kind of something, as in {@code Cost Element} and {@code Вид оплаты}, although the other word may name an amount. */
+    private static final Pattern CLASS = Pattern.compile(
+            "(?U)\\w+ (element|type|kind|category|cent(er|re)|code)|(вид|тип|элемент|статья|код) \\w+|kosten(art|stelle)");
+
     private static final Pattern FIGURE = Pattern.compile(BEFORE + "(?:" + FRACTION + "|" + WHOLE + ")\\D{0,8}");
     private static final Pattern AMOUNT =
             Pattern.compile(BEFORE + "(?:0|[1-9][\\d\\h]{0,11})(?:\\D{1,8}\\d\\d)?\\D{0,8}");
@@ -57,8 +61,9 @@ public record ValuesInText(int example, boolean isOnPurpose) {
             return Optional.empty();
         }
         boolean isAmount = Vocabulary.occursIn(Meaning.MONEY, header) || SummedHeaders.isSummed(header);
-        if (Stream.of(Meaning.CODE, Meaning.DOTTED_CODE, Meaning.ITEM, Meaning.KEY)
-                .anyMatch(code -> Vocabulary.occursIn(code, header))) {
+        if (namesClass(header)
+                || Stream.of(Meaning.CODE, Meaning.DOTTED_CODE, Meaning.ITEM, Meaning.KEY)
+                        .anyMatch(code -> Vocabulary.occursIn(code, header))) {
             return Optional.empty();
         }
         boolean isTime = Vocabulary.occursIn(Meaning.TIME, header);
@@ -69,6 +74,11 @@ public record ValuesInText(int example, boolean isOnPurpose) {
         return 2 * values.length > filled.length
                 ? Optional.of(new ValuesInText(values[0], isOnPurpose))
                 : Optional.empty();
+    }
+
+    /** Whether a header names a kind of something, so that its numbers are codes. */
+    public static boolean namesClass(String header) {
+        return CLASS.matcher(Vocabulary.wordsOf(header)).matches();
     }
 
     private static boolean mayBeValue(String text) {

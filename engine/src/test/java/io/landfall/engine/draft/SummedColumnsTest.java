@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.engine.layout.Reading;
 import io.landfall.engine.value.SideColumns;
+import io.landfall.engine.value.ValuesInText;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.List;
@@ -62,6 +63,8 @@ class SummedColumnsTest {
         String rows = "640100,12.50 655020,80.00 640100,7.75 471300,31.00";
 
         assertThat(draft("Cost Element,Amount", rows).overview().sums()).containsExactly("amount");
+        assertThat(ValuesInText.in("Cost Element", List.of("640100", "655020", "640100", "471300")))
+                .isEmpty();
         assertThat(draft("Cost Total,Tax", rows).overview().sums()).containsExactly("cost_total", "tax");
     }
 
