@@ -40,7 +40,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class DraftCommand implements Callable<Integer> {
 
-    private static final int OPEN_QUESTION = 3;
     private static final Pattern CONTRACT = Pattern.compile("(?:.*/)?([a-z][a-z0-9-]{0,63})\\.odcs\\.yaml");
 
     private final ToolContext context;
@@ -86,8 +85,7 @@ public final class DraftCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        int code = context.guarded("draft", this::run);
-        return code == 0 && openSeries.isPresent() ? OPEN_QUESTION : code;
+        return context.guarded("draft", this::run);
     }
 
     private void run() throws WrongInputException, IOException {

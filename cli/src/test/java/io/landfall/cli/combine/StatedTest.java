@@ -92,6 +92,17 @@ class StatedTest {
     }
 
     @Test
+    void aDraftSaysThatItsSeriesIsAssumedAndSucceeds() throws IOException {
+        String rows = "2026-07-01,Tern,%d\n2026-07-02,Skua,%d\n2026-07-03,Gull,%d\n2026-07-04,Auk,%d\n";
+        file("scale 1.csv", "Day,Boat,Amount\n" + rows.formatted(310, 95, 120, 44));
+        file("scale 2.csv", "Day,Boat,Amount\n" + rows.formatted(72, 415, 38, 260));
+
+        run(0, "draft", "in/scale 1.csv", "in/scale 2.csv");
+
+        assertThat(errors()).contains("To decide, add --series.");
+    }
+
+    @Test
     void aTableWithoutTheStatedColumnKeepsItsSums() throws IOException {
         file("fuel.csv", "Pump,Supplier,Cost\nEast,Brine,40.50\nWest,Kelp,17.25\n");
 
