@@ -158,12 +158,12 @@ public final class Comparison {
                         .finding(peers, baseline, DoubtPolicy.of(contract).asksAboutOtherFiles()))
                 .ifPresent(findings::add);
         // Which columns are filled is a sender's habit, and files of one day may be about different measures.
-        Optional<Profile> before = peers.stream()
-                .filter(peer -> peer.sender().equals(file.sender()) && peer.epochDay() < file.epochDay())
-                .findFirst()
-                .filter(any -> followsColumns);
+        List<Profile> earlier = peers.stream()
+                .filter(peer ->
+                        followsColumns && peer.sender().equals(file.sender()) && peer.epochDay() < file.epochDay())
+                .toList();
         for (Column column : contract.columns()) {
-            before.flatMap(peer -> MovedValues.finding(file, peer, column, contract))
+            MovedValues.finding(file, earlier, column, contract)
                     .or(() -> ValueChecks.emptiness(file, peers, column))
                     .ifPresent(findings::add);
             if (ColumnSampler.isNumber(column.type())) {

@@ -15,16 +15,25 @@ import java.util.Optional;
 final class MovedValues {
     private MovedValues() {}
 
-    /** Whether the values that a column had in the file before are now in another one: the same texts, or a sum of the same size. */
-    static Optional<Finding> finding(Profile file, Profile before, Column column, DatasetContract contract) {
+    /**
+     * Whether the values that a column had in the file before are now in another one: the same texts, or a sum of the same size. They
+     * must be new there, since a file may well have only debits, and the next only credits.
+     *
+     * @param earlier the usual files of its sender, the latest first
+     */
+    static Optional<Finding> finding(Profile file, List<Profile> earlier, Column column, DatasetContract contract) {
+        if (earlier.isEmpty()) {
+            return Optional.empty();
+        }
+        Profile before = earlier.get(0);
         if (!hasLost(file.of(column), before.of(column))) {
             return Optional.empty();
         }
         boolean isSummed = contract.overview().sums().contains(column.name());
-        Field earlier = field(before, column);
+        Field lost = field(before, column);
         return contract.columns().stream()
-                .filter(other -> hasLost(before.of(other), file.of(other)))
-                .filter(other -> Likeness.ofValues(earlier, field(file, other))
+                .filter(other -> earlier.stream().allMatch(peer -> hasLost(peer.of(other), file.of(other))))
+                .filter(other -> Likeness.ofValues(lost, field(file, other))
                         == (isSummed ? Likeness.LIKE_VALUES : Likeness.SAME_VALUES))
                 .findFirst()
                 .map(other -> new Finding(

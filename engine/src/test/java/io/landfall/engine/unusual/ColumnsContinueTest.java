@@ -64,6 +64,14 @@ class ColumnsContinueTest {
     }
 
     @Test
+    void nothingMovesBetweenColumnsThatAFileHasFilledBoth() {
+        send(20, "Gull,East,410,|Tern,West,,520");
+        send(20, USUAL);
+
+        assertThat(send(20, "Gull,East,,430|Tern,West,,560")).isEmpty();
+    }
+
+    @Test
     void letsOtherValuesComeAndGo() {
         send(20, USUAL);
 
