@@ -173,15 +173,7 @@ final class DraftColumns {
                     name,
                     header,
                     isUnclear ? position : 0,
-                    Stream.concat(
-                                    Stream.of(
-                                            type.equals("string") ? "" : column.numbers.unit(),
-                                            column.unit,
-                                            Heading.of(header).unit().strip()),
-                                    column.numbers.currencies().stream().filter(any -> !type.equals("string")))
-                            .filter(unit -> !unit.isEmpty())
-                            .findFirst()
-                            .orElse(""),
+                    unit(column, type.equals("string")),
                     decision.type(),
                     isKey || (isFilled && isTime),
                     decision.remark(),
@@ -205,6 +197,19 @@ final class DraftColumns {
             drafts.add(withoutField(names.column("sheet", position + 1), "the name of the sheet", Values.SHEET));
         }
         return drafts;
+    }
+
+    /** That of the cells, or else of the header. A text keeps its unit in its cells. */
+    static String unit(ColumnProfile column, boolean isText) {
+        return Stream.concat(
+                        Stream.of(
+                                isText ? "" : column.numbers.unit(),
+                                column.unit,
+                                Heading.of(HeaderKey.tidy(column.header)).unit().strip()),
+                        column.numbers.currencies().stream().filter(any -> !isText))
+                .filter(unit -> !unit.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     private ColumnDraft withoutField(String name, String remark, Values values) {

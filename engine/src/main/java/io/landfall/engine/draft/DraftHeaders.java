@@ -28,8 +28,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides which fields of several files are one column, and which of its headers the column gets. */
@@ -66,7 +66,7 @@ final class DraftHeaders {
             files.stream()
                     .flatMap(file -> file.tables().stream()
                             .map(table -> new HeaderHistory.File(
-                                    file.name(), file.dateOfPath(), withSums(fields(table), questions.stated()))))
+                                    file.name(), file.dateOfPath(), withSums(table, questions.stated()))))
                     .forEach(heads::add);
             joinAsDecided(questions.matches());
             Map<Boolean, List<Match>> doubtful = new TreeMap<>();
@@ -149,9 +149,13 @@ final class DraftHeaders {
                 return asker.ask(question);
             }
             List<String> names = file.found().names();
-            return asker.ask(files.stream()
+            int own = files.indexOf(file);
+            return asker.ask(IntStream.range(0, files.size())
+                    .boxed()
+                    .sorted(Comparator.comparingInt(other -> Math.abs(other - own)))
+                    .map(files::get)
                     .filter(other -> other.rows() > 0 && other.found().names().equals(names.subList(1, names.size())))
-                    .min(Comparator.comparingInt(other -> Math.abs(files.indexOf(other) - files.indexOf(file))))
+                    .findFirst()
                     .map(other -> UnnamedField.advised(
                             question,
                             fields(other.tables().get(0)),
@@ -174,16 +178,30 @@ final class DraftHeaders {
                         .toList());
     }
 
-    /** Marks the numbers that will be added up. */
-    private static List<Field> withSums(List<Field> fields, Stated stated) {
-        Predicate<String> isSummed = header -> stated.sums()
-                .map(sums -> sums.stream().map(HeaderKey::of).anyMatch(HeaderKey.of(header)::equals))
-                .orElseGet(() -> SummedHeaders.isSummed(header));
-        return fields.stream()
-                .map(field -> field.kind() == CellKind.NUMBER && isSummed.test(field.header())
-                        ? new Field(field.header(), field.kind(), field.values(), true)
-                        : field)
+    private static List<Field> withSums(FileSample.Table table, Stated stated) {
+        List<ColumnProfile> sums = likelySums(DraftColumns.ofKind(table.columns(), CellKind.NUMBER), stated);
+        return table.columns().stream()
+                .map(column -> field(table, column).summed(sums.contains(column)))
                 .toList();
+    }
+
+    /** The numbers that will be added up, as far as headers and units show it. */
+    private static List<ColumnProfile> likelySums(List<ColumnProfile> numbers, Stated stated) {
+        if (stated.sums().isPresent()) {
+            List<String> keys = stated.sums().get().stream().map(HeaderKey::of).toList();
+            return numbers.stream()
+                    .filter(column -> keys.contains(HeaderKey.of(column.header)))
+                    .toList();
+        }
+        List<ColumnProfile> named = numbers.stream()
+                .filter(column -> SummedHeaders.isSummed(column.header) || DraftTotals.countsEvents(column.header))
+                .toList();
+        return !named.isEmpty()
+                ? named
+                : numbers.stream()
+                        .filter(column -> SummedColumns.isAdditive(DraftColumns.unit(column, false))
+                                && !SummedHeaders.isNeverSummed(column.header))
+                        .toList();
     }
 
     /** Whether the earlier header is the first sum of its file, with money before quantities. */
@@ -191,7 +209,8 @@ final class DraftHeaders {
         List<Field> fields = heads.get(match.earlier().files().get(0)).fields();
         return fields.stream()
                 .filter(Field::isSummed)
-                .min(Comparator.comparing(field -> SummedHeaders.isQuantity(field.header())))
+                .min(Comparator.comparing(
+                        field -> SummedHeaders.isQuantity(field.header()) || DraftTotals.countsEvents(field.header())))
                 .equals(Optional.of(fields.get(match.earlier().field())));
     }
 

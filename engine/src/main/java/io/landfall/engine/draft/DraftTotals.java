@@ -56,15 +56,14 @@ final class DraftTotals {
                 .filter(column -> column.type().logicalType().matches("number|integer"))
                 .filter(column ->
                         !Set.of(Values.KEY, Values.PERCENTS, Values.FRACTIONS).contains(column.values()))
-                .filter(column -> SummedHeaders.isSummed(column.header() + " " + column.unit()) || countsEvents(column))
+                .filter(column -> SummedHeaders.isSummed(column.header() + " " + column.unit())
+                        || (column.type().logicalType().equals("integer") && countsEvents(column.header())))
                 .map(ColumnDraft::name)
                 .toList();
     }
 
-    private static boolean countsEvents(ColumnDraft column) {
-        return column.type().logicalType().equals("integer")
-                && Vocabulary.occursIn(Meaning.COUNTED, column.header())
-                && !SummedHeaders.isNeverSummed(column.header());
+    static boolean countsEvents(String header) {
+        return Vocabulary.occursIn(Meaning.COUNTED, header) && !SummedHeaders.isNeverSummed(header);
     }
 
     /** Whether most headers are Russian. English headers say nothing about their readers. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Corrects the sums that a draft has guessed from headers, by what a person states, or else by the values. */
@@ -54,8 +55,11 @@ final class SummedColumns {
                 .limit(MAX_FILES)
                 .map(file -> file.tables().get(0))
                 .toList();
-        this.balances =
-                DraftTotals.sums(numbers).stream().filter(this::isBalance).toList();
+        List<String> named = DraftTotals.sums(numbers);
+        this.balances = numbers.stream()
+                .filter(column -> named.contains(column.name()) && isBalance(column))
+                .map(ColumnDraft::name)
+                .toList();
     }
 
     /** A table that has none of the stated columns keeps its own: a folder may have tables of several kinds. */
@@ -103,7 +107,7 @@ final class SummedColumns {
         }
         List<ColumnDraft> possible = numbers.stream().filter(this::mayBeAmount).toList();
         List<ColumnDraft> sums =
-                possible.stream().filter(SummedColumns::isAdditive).toList();
+                possible.stream().filter(column -> isAdditive(column.unit())).toList();
         if (sums.isEmpty() && possible.size() == 1 && variesFreely(possible.get(0))) {
             sums = possible;
         }
@@ -112,9 +116,8 @@ final class SummedColumns {
                 : withSums(yaml, sums.stream().map(ColumnDraft::name).toList());
     }
 
-    private static boolean isAdditive(ColumnDraft column) {
-        return ADDITIVE.matcher(column.unit()).matches()
-                || !Vocabulary.currency(column.unit()).isEmpty();
+    static boolean isAdditive(String unit) {
+        return ADDITIVE.matcher(unit).matches() || !Vocabulary.currency(unit).isEmpty();
     }
 
     private boolean mayBeAmount(ColumnDraft column) {
@@ -130,8 +133,8 @@ final class SummedColumns {
                 && !SummedHeaders.isCode(column.header())
                 && Stream.of(Meaning.LEVEL, Meaning.RUNNING, Meaning.STANDING, Meaning.MEASURED, Meaning.COORDINATE)
                         .noneMatch(meaning -> Vocabulary.occursIn(meaning, header))
-                && (isAdditive(column) || !(hasOneWidth || DraftChannels.isPhysical(profile)))
-                && !isBalance(column.name())
+                && (isAdditive(column.unit()) || !(hasOneWidth || DraftChannels.isPhysical(profile)))
+                && !isBalance(column)
                 && !onlyRises(column.name());
     }
 
@@ -152,31 +155,48 @@ final class SummedColumns {
     }
 
     /** Whether it changes from row to row by another number of the same row, as a running balance does. The newest row may be first. */
-    private boolean isBalance(String column) {
-        return numbers.size() > 1 && numbers.size() <= MAX_NUMBERS && (isBalance(column, 0) || isBalance(column, 1));
+    private boolean isBalance(ColumnDraft column) {
+        // So does any amount beside its change, as in "Revenue, Growth".
+        boolean isLevel = Vocabulary.occursIn(Meaning.LEVEL, column.header());
+        List<String> others = numbers.stream()
+                .filter(other -> !other.name().equals(column.name()))
+                .filter(other -> isLevel || !Vocabulary.occursIn(Meaning.STATISTIC, other.header()))
+                .map(ColumnDraft::name)
+                .toList();
+        return numbers.size() <= MAX_NUMBERS
+                && (isBalance(column.name(), others, 0) || isBalance(column.name(), others, 1));
     }
 
-    private boolean isBalance(String column, int back) {
+    /** One column may be added and one subtracted. Among more, small numbers would fit by chance. */
+    private boolean isBalance(String column, List<String> others, int back) {
         int steps = 0;
-        int explained = 0;
+        int[] explained = new int[2 * others.size()];
         Set<Double> sizes = new HashSet<>();
         for (FileSample.Table table : tables) {
             double[] own = values(table, column);
-            List<double[]> others = numbers.stream()
-                    .filter(other -> !other.name().equals(column))
-                    .map(other -> values(table, other.name()))
-                    .toList();
+            List<double[]> entries =
+                    others.stream().map(other -> values(table, other)).toList();
             for (int row = 1; row < own.length; row++) {
-                double step = Math.abs(own[row] - own[row - 1]);
-                int entry = row - back;
-                steps += step > 0 ? 1 : 0;
-                if (step > 0 && others.stream().anyMatch(other -> Math.abs(Math.abs(other[entry]) - step) < 1e-4)) {
-                    explained++;
-                    sizes.add(Math.rint(100 * step));
+                double step = own[row] - own[row - 1];
+                if (step == 0 || Double.isNaN(step)) {
+                    continue;
+                }
+                steps++;
+                for (int other = 0; other < entries.size(); other++) {
+                    double entry = entries.get(other)[row - back];
+                    if (Math.abs(Math.abs(entry) - Math.abs(step)) < 1e-4) {
+                        explained[2 * other + (entry * step > 0 ? 0 : 1)]++;
+                        sizes.add(Math.rint(100 * Math.abs(step)));
+                        break;
+                    }
                 }
             }
         }
-        return sizes.size() >= MIN_STEPS && 5 * explained >= 4 * steps;
+        int byBestTwo = IntStream.of(explained)
+                .sorted()
+                .skip(Math.max(0, explained.length - 2))
+                .sum();
+        return sizes.size() >= MIN_STEPS && 5 * byBestTwo >= 4 * steps;
     }
 
     /** NaN where a row has none. */

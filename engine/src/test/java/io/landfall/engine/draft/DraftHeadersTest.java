@@ -13,6 +13,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DraftHeadersTest {
     private final List<SourceFile> files = new ArrayList<>();
@@ -75,6 +77,24 @@ class DraftHeadersTest {
 
         assertThat(draft(1).columns()).extracting(Column::source).contains("Amount", "Takings");
         assertThat(asked).singleElement().matches(Question::recommendsNone);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Diesel (l),Fuel (l)", "Trips,Rides", "Importe (€),Cobrado (€)"})
+    void asksAsWellIfNoWordForAnAmountNamesTheTotal(String earlier, String later) throws IOException {
+        add("Boat,Pier," + earlier, "Gull,East,410", "Tern,West,520", "Swan,East,380");
+        add("Boat,Pier," + later, "Gull,East,4300", "Tern,West,5600", "Swan,East,3900");
+
+        assertThat(draft().overview().sums()).hasSize(1);
+        assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void keepsAmountsInTwoCurrenciesApart() throws IOException {
+        add("Boat,Pier,Amount EUR", "Gull,East,410", "Tern,West,520");
+        add("Boat,Pier,Amount USD", "Gull,East,430", "Tern,West,560");
+
+        assertThat(draft().overview().sums()).containsExactly("amount_eur", "amount_usd");
     }
 
     @Test

@@ -59,6 +59,28 @@ class SummedColumnsTest {
     }
 
     @Test
+    void followsABalanceThroughDebitsAndCredits() throws IOException {
+        String rows = ",50.00,150.00 20.50,,129.50 ,7.25,136.75 90.00,,46.75 ,12.00,58.75";
+
+        assertThat(draft("Debit,Credit,Total", rows).overview().sums()).containsExactlyInAnyOrder("debit", "credit");
+    }
+
+    @Test
+    void anAmountBesideItsChangeIsNoBalance() throws IOException {
+        String rows = "150.00,50.00 129.50,-20.50 136.75,7.25 46.75,-90.00 58.75,12.00";
+
+        assertThat(draft("Revenue,Change", rows).overview().sums()).containsExactly("revenue");
+        assertThat(draft("Saldo EUR,Change", rows).overview().sums()).doesNotContain("saldo_eur");
+    }
+
+    @Test
+    void smallNumbersExplainNoBalanceByChance() throws IOException {
+        String rows = "2,1,2,3 3,2,1,3 1,3,1,2 4,3,2,1 3,2,3,1 5,1,2,3 2,1,3,2 3,1,3,2 1,2,1,3 4,2,1,3";
+
+        assertThat(draft("Quantity,Deck,Gate,Lane", rows).overview().sums()).containsExactly("quantity");
+    }
+
+    @Test
     void addsUpNoCodesThatAreNamedAfterAnAmount() throws IOException {
         String rows = "640100,12.50 655020,80.00 640100,7.75 471300,31.00";
 

@@ -277,6 +277,20 @@ class GrowingDatasetTest {
                 .containsExactly("2025-03-01|0310|3|640.50");
     }
 
+    @Test
+    void keepsAnAnswerAboutAHeaderWhoseGroupWasDropped() throws IOException {
+        String text = "Day,Shop,Sold,,Rebates,\n,,Net amount,Bags,Amount,Cases\n2025-03-01,0310,%s,2,%s,1\n";
+        Question earlier = question(SERIES, text.formatted(4, 640), Map.of());
+        Map<String, String> answers =
+                Map.of(earlier.id(), earlier.choices().get(0).value());
+
+        assertThat(Reading.of(SERIES, Reading.utf8(text.formatted(640, 4)), answers)
+                        .rows())
+                .singleElement()
+                .asString()
+                .endsWith("|4.00");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',

@@ -90,10 +90,8 @@ final class ChangedColumns {
         Column column = contract.columns().get(index);
         return isGone(index)
                 ? new Field(column.source(), List.of())
-                : Field.of(
-                        column,
-                        stored,
-                        DoubtPolicy.of(contract).grows()
+                : Field.of(column, stored)
+                        .summed(DoubtPolicy.of(contract).grows()
                                 && contract.overview().sums().contains(column.name()));
     }
 

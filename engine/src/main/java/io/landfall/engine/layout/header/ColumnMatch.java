@@ -78,7 +78,8 @@ public final class ColumnMatch {
         if (frame.header().size() < 2
                 || !DoubtPolicy.of(contract).grows()
                 || contract.reading().unpivot().isPresent()
-                || PeriodAbove.of(frame).isPresent()) {
+                || PeriodAbove.of(frame).isPresent()
+                || decisions.isAnswered(idOfAll(frame))) {
             return frame;
         }
         Frame written = frame.withNames(
@@ -97,7 +98,7 @@ public final class ColumnMatch {
         boolean isContested = IntStream.range(0, columns.length)
                 .filter(field -> columns[field] >= 0
                         && !fields.get(field).header().equals(frame.names().get(field)))
-                .anyMatch(field -> Field.of(contract.columns().get(columns[field]), stored, false)
+                .anyMatch(field -> Field.of(contract.columns().get(columns[field]), stored)
                         .isContested(fields.get(field), others));
         return isContested ? written : frame;
     }

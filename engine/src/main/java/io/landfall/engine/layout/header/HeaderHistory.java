@@ -62,13 +62,15 @@ public final class HeaderHistory {
             this(header, SimilarValues.kindOf(values), values);
         }
 
+        /** The same, as one that is added up or not. */
+        public Field summed(boolean isAddedUp) {
+            return new Field(header, kind, values, isAddedUp);
+        }
+
         /** A column with its values in a stored file, by the names of columns. */
-        static Field of(Column column, Map<String, List<String>> stored, boolean isSummed) {
+        static Field of(Column column, Map<String, List<String>> stored) {
             return new Field(
-                    column.source(),
-                    CellKind.of(column.type()),
-                    stored.getOrDefault(column.name(), List.of()),
-                    isSummed);
+                    column.source(), CellKind.of(column.type()), stored.getOrDefault(column.name(), List.of()));
         }
 
         /** Whether one of some other fields continues this column as well as the field that has its name below a group. */

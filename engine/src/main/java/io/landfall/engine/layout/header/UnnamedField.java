@@ -69,7 +69,7 @@ public final class UnnamedField {
 
     private static List<Field> known(List<String> names, List<Column> columns, Map<String, List<String>> stored) {
         Map<String, Field> byKey = new HashMap<>();
-        columns.forEach(column -> byKey.putIfAbsent(HeaderKey.of(column.source()), Field.of(column, stored, false)));
+        columns.forEach(column -> byKey.putIfAbsent(HeaderKey.of(column.source()), Field.of(column, stored)));
         return names.stream()
                 .map(name -> byKey.getOrDefault(HeaderKey.of(name), new Field(name, List.of())))
                 .toList();
