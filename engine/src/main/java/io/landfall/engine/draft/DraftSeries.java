@@ -70,6 +70,7 @@ final class DraftSeries {
                         .allMatch(span -> span.first().equals(span.last()));
         this.place = !hasTime || !pairs.isEmpty() || questions.stated().series().isPresent()
                 ? DraftDates.place(files)
+                        .or(() -> hasTime || senders.edits().isEmpty() ? Optional.empty() : placeOfOnlyDate())
                 : Optional.empty();
     }
 
@@ -112,12 +113,12 @@ final class DraftSeries {
         if (date.isEmpty() || files.size() == 1) {
             return against;
         }
-        boolean addsNothing = contract.overview().sums().isEmpty()
-                && ContractDraft.read(declared(candidate(Kind.ADDITIONS, false, senders)))
+        List<String> sums = contract.overview().sums().isEmpty()
+                ? ContractDraft.read(declared(candidate(Kind.ADDITIONS, false, senders)))
                         .overview()
                         .sums()
-                        .isEmpty();
-        double score = new SnapshotSigns(contract, hasTime && !hasSingleDays, addsNothing)
+                : contract.overview().sums();
+        double score = new SnapshotSigns(contract, senders, hasTime && !hasSingleDays, sums)
                 .score(sample.ofSenders(), date.get());
         return score - (score - against) * sample.share(pairs, FilePair::goesOn);
     }
@@ -210,11 +211,14 @@ final class DraftSeries {
                 !whose.equals(senders));
     }
 
-    /** Stated snapshots may all be of one day so far. */
+    /** The files of senders, or stated snapshots, may all be of one day so far. A bare year may be any number. */
     private Optional<DateSource> placeOfOnlyDate() {
         return Stream.of(DateSource.FILE, DateSource.FOLDER, DateSource.TITLE)
-                .filter(source ->
-                        files.stream().allMatch(file -> file.day(source).isPresent()))
+                .filter(source -> files.stream()
+                        .allMatch(file -> file.sample()
+                                .date(source)
+                                .filter(date -> !date.isBareYear())
+                                .isPresent()))
                 .findFirst();
     }
 

@@ -32,10 +32,14 @@ enum SeriesSign {
 
     /** Most tables show what happened. */
     SNAPSHOTS(-5),
-    /** Weak, since rents and takings list the same items, too. The next two signs count only with it. */
+    /** Weak, since rents and takings list the same items, too. The next signs count only with it. */
     SAME_ITEMS(1.5),
     /** Enough to recommend, and not to decide: "Stock issues" has such a word. */
     LEVEL_WORD(4.5),
+    /** The files are called nothing else, such as "stock 2026-03". */
+    LEVEL_NAME(2.5),
+    /** A total of a bare "Value", in files without a word such as sales, may as well be one of balances: it makes the two even. */
+    NO_WORD(3.5),
     /** Beyond chance. Rents stay, too, so it counts only from day to day, or if nothing is added up. */
     STEADY_FIGURES(6),
 

@@ -3,13 +3,16 @@ package io.landfall.engine.draft;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.engine.value.Vocabulary;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Weighs whether files of different dates show the state of the same items, and not what happened to them. */
@@ -20,12 +23,20 @@ final class SnapshotSigns {
     /** The figures of so many rows don't stay by chance. */
     private static final double SURE_ROWS = 40;
 
+    /** So many items don't recur by chance. */
+    private static final double SURE_ITEMS = 6;
+
+    private static final Pattern VALUE = Pattern.compile("(?iu)values?|значение|wert");
+
     private final DatasetContract contract;
+    private final DraftSenders senders;
     private final boolean rowsHaveOwnDates;
-    private final boolean addsNothing;
+    private final List<String> sums;
     private double pairs;
     private double items;
     private double words;
+    private double names;
+    private double wordless;
     private double steady;
     private int rows;
     private int unchanged;
@@ -34,12 +45,13 @@ final class SnapshotSigns {
      * For one call of {@link #score}.
      *
      * @param rowsHaveOwnDates as the entries of a register have
-     * @param addsNothing whether the files would have no total as additions
+     * @param sums the columns that the files would add up as additions
      */
-    SnapshotSigns(DatasetContract contract, boolean rowsHaveOwnDates, boolean addsNothing) {
+    SnapshotSigns(DatasetContract contract, DraftSenders senders, boolean rowsHaveOwnDates, List<String> sums) {
+        this.senders = senders;
         this.contract = contract;
         this.rowsHaveOwnDates = rowsHaveOwnDates;
-        this.addsNothing = addsNothing;
+        this.sums = sums;
     }
 
     /** Compares each file with its sender's last one of an earlier date, of its own name if there is one. */
@@ -65,8 +77,9 @@ final class SnapshotSigns {
     private void add(SeenFile earlier, SeenFile later, long days) {
         pairs++;
         boolean hasWord = hasWord(later);
-        boolean staysByNature = addsNothing || (days <= MAX_DAILY_GAP && !rowsHaveOwnDates);
-        if (!hasWord && !staysByNature) {
+        boolean staysByNature = sums.isEmpty() || (days <= MAX_DAILY_GAP && !rowsHaveOwnDates);
+        boolean isWordless = !hasWord && !rowsHaveOwnDates && isWordless(later);
+        if (!hasWord && !isWordless && !staysByNature) {
             return; // the same items alone can't lead
         }
         int[] partners = items(earlier, later);
@@ -75,6 +88,8 @@ final class SnapshotSigns {
         double same = Math.max(0, Math.min(1, 4 * share - 1));
         items += same;
         words += hasWord ? same : 0;
+        names += hasWord && isOnlyCalledSo(later) ? same * Math.min(1, paired / SURE_ITEMS) : 0;
+        wordless += isWordless ? same : 0;
         if (staysByNature && paired > 0) {
             List<String> figures = earlier.figuresLike(later);
             boolean isUnchanged = FilePair.equal(earlier, later, partners, figures) == paired;
@@ -99,20 +114,36 @@ final class SnapshotSigns {
 
     /** A list without numbers needs no word. Beside a summed column, a price is only the price of what was sold. */
     private boolean hasWord(SeenFile file) {
+        Stream<String> headers = contract.columns().stream()
+                .map(Column::source)
+                .filter(any -> contract.overview().sums().isEmpty());
         return OverviewColumns.numbers(contract.columns()).isEmpty()
-                || Stream.concat(
-                                Stream.of(
-                                        file.sample().name(),
-                                        String.join(
-                                                " ",
-                                                file.sample().found().titles().values()),
-                                        contract.title(),
-                                        contract.dataset()),
-                                contract.columns().stream()
-                                        .map(Column::source)
-                                        .filter(any ->
-                                                contract.overview().sums().isEmpty()))
-                        .anyMatch(text -> Vocabulary.occursIn(Vocabulary.Meaning.LEVEL, text));
+                || Stream.concat(titles(file), headers).anyMatch(SnapshotSigns::isLevel);
+    }
+
+    private Stream<String> titles(SeenFile file) {
+        return Stream.of(
+                file.sample().name(),
+                String.join(" ", file.sample().found().titles().values()),
+                contract.title(),
+                contract.dataset());
+    }
+
+    private static boolean isLevel(String text) {
+        return Vocabulary.occursIn(Vocabulary.Meaning.LEVEL, text);
+    }
+
+    private boolean isOnlyCalledSo(SeenFile file) {
+        String sender = senders.of(file).toLowerCase(Locale.ROOT);
+        List<String> name =
+                file.family().stream().filter(word -> !sender.contains(word)).toList();
+        return !name.isEmpty() && name.stream().allMatch(SnapshotSigns::isLevel);
+    }
+
+    private boolean isWordless(SeenFile file) {
+        return !sums.isEmpty()
+                && sums.stream().map(contract::titleOf).allMatch(VALUE.asMatchPredicate())
+                && titles(file).noneMatch(text -> SummedHeaders.isSummed(Vocabulary.wordsOf(text)));
     }
 
     private double sum() {
@@ -122,6 +153,8 @@ final class SnapshotSigns {
         return SeriesSign.SNAPSHOTS.times(1)
                 + SeriesSign.SAME_ITEMS.times(items / count)
                 + SeriesSign.LEVEL_WORD.times(words / count)
+                + SeriesSign.LEVEL_NAME.times(names / count)
+                + SeriesSign.NO_WORD.times(wordless / count)
                 + SeriesSign.STEADY_FIGURES.times(stay / count * Math.min(1, rows / SURE_ROWS));
     }
 }

@@ -156,6 +156,40 @@ class SeriesChoiceTest implements Questions {
         assertThat(contract.senders().ofPath("till 2.csv")).contains("2");
     }
 
+    private SourceFile[] lists(String name, String header) {
+        return each(
+                3,
+                n -> file(
+                        name + " 2025-0" + n + ".csv",
+                        "Item," + header,
+                        1,
+                        8,
+                        row -> "Item " + row + "," + amount(row, n)));
+    }
+
+    @Test
+    void takesListsForWhatTheirNamesSayAndAsksIfNoWordDoes() throws IOException {
+        assertThat(series(lists("inventory", "Quantity"))).isEqualTo("SNAPSHOTS FILE []");
+        assertThat(series(lists("sales", "Value"))).isEqualTo("ADDITIONS FILE []");
+        assertThat(asked).isEmpty();
+
+        draft(lists("download", "Value"));
+        assertThat(asked).singleElement().matches(Question::recommendsNone);
+    }
+
+    @Test
+    void datesTheFirstListsOfSendersByTheirOnlyMonth() throws IOException {
+        assertThat(series(each(
+                        3,
+                        n -> file(
+                                List.of("Quay", "Hill", "Park").get(n - 1) + "/2025-08.csv",
+                                "Item,Amount",
+                                1,
+                                8,
+                                row -> "Item " + row + "," + amount(row, n)))))
+                .isEqualTo("ADDITIONS FILE []");
+    }
+
     private SourceFile[] months(String header, IntFunction<String> value) {
         return each(
                 2,
