@@ -1,5 +1,6 @@
 package io.landfall.engine.history;
 
+import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
@@ -120,7 +121,7 @@ final class Repetitions {
         boolean repeats = rules.hasReadings()
                 ? shared.dated() && 2 * count > possible
                 : isMost || (shared.dated() && !Rules.areOfTwoSenders(version, other));
-        if (!repeats || isOtherPeriod(version, other, shared)) {
+        if (!repeats || arePricesOfTwoSenders(version, other) || isOtherPeriod(version, other, shared)) {
             return Optional.empty();
         }
         boolean isUnclear = Succession.isClearlyFewer(count, possible)
@@ -131,6 +132,14 @@ final class Repetitions {
                 .map(finding -> isUnclear && !identities.areNamedAsRevision(version, other, count)
                         ? finding.withoutRecommendation()
                         : finding);
+    }
+
+    /** Two shops may have the very same prices, and no total suffers if one list is a copy after all. */
+    private boolean arePricesOfTwoSenders(Version version, Version other) {
+        return rules.is(SeriesRules.Kind.SNAPSHOTS)
+                && Rules.areOfTwoSenders(version, other)
+                && rules.contract().overview().sums().isEmpty()
+                && !OverviewColumns.numbers(rules.contract().columns()).isEmpty();
     }
 
     /** A copy whose name shows its original is about no further file with the same items. One answer would end them all. */

@@ -54,6 +54,17 @@ class IdentitiesTest {
     }
 
     @Test
+    void twoSendersMayHaveTheSamePrices() throws Exception {
+        SmallDataset prices =
+                new SmallDataset(root, "day,item,price", "series: {kind: snapshots, date: rows}", SENDERS);
+        String[] list = rows(1, 4, n -> day(1) + ",item " + n + "," + 3 * n);
+        prices.put("East/prices.csv", list);
+        prices.put("West/prices.csv", list);
+
+        assertThat(prices.counting()).hasSize(8);
+    }
+
+    @Test
     void aCopyWhoseFiguresAreAllCorrectedReplacesItsOriginal() throws Exception {
         SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
         data.put("orders.csv", orders(1, 12, 0));
