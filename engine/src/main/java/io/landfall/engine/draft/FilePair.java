@@ -2,8 +2,10 @@ package io.landfall.engine.draft;
 
 import io.landfall.engine.history.Revision;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,20 +21,25 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
     /** A near figure differs by no more than this share. */
     private static final double TOLERANCE = 0.1;
 
+    /** A column with more values is no status. */
+    private static final int MAX_STATES = 3;
+
+    /** Shorter numbers in names may be those of senders. */
+    private static final Pattern SERIAL = Pattern.compile("\\d{3,}");
+
     /** Empty if they share too little. Then single repeated rows are left to the files' own questions. */
     static Optional<FilePair> of(SeenFile earlier, SeenFile later, List<String> key) {
         SeriesSign name = name(earlier, later);
         List<String> figures = earlier.figuresLike(later);
         List<String> identity = key.isEmpty() ? earlier.labelsLike(later) : key;
         int[] partners = partners(earlier, later, identity);
-        List<String> unlabelled =
-                Stream.concat(earlier.time().stream(), figures.stream()).toList();
-        if (key.isEmpty() && !figures.isEmpty() && name != SeriesSign.OTHER_NAME && earlier.isList(unlabelled)) {
-            // A text may change in all rows, as from "pending" to "booked".
-            int[] byFigures = partners(earlier, later, unlabelled);
-            if (SampledRows.count(byFigures) > SampledRows.count(partners)) {
-                partners = byFigures;
-                identity = unlabelled;
+        if (key.isEmpty() && name != SeriesSign.OTHER_NAME) {
+            for (List<String> other : despiteChangedTexts(earlier, later)) {
+                int[] more = partners(earlier, later, other);
+                if (SampledRows.count(more) > SampledRows.count(partners)) {
+                    partners = more;
+                    identity = other;
+                }
             }
         }
         double paired = SampledRows.count(partners);
@@ -53,6 +60,25 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
                 + SeriesSign.UNDATED.when(key.isEmpty() && earlier.date().isEmpty() && !earlier.listsPeriods())
                 + name.times(1);
         return Optional.of(new FilePair(earlier, later, partners, sameness, name));
+    }
+
+    /** The columns that may identify a row whose status has changed, as from "pending" to "booked", or whose other texts have. */
+    private static List<List<String>> despiteChangedTexts(SeenFile earlier, SeenFile later) {
+        List<String> labels = earlier.labelsLike(later);
+        List<String> figures = earlier.figuresLike(later);
+        List<List<String>> all = new ArrayList<>();
+        for (String status : labels) {
+            int values = earlier.distinct(List.of(status));
+            if (values > 1 && values <= MAX_STATES && !earlier.time().equals(Optional.of(status))) {
+                all.add(labels.stream().filter(label -> !label.equals(status)).toList());
+            }
+        }
+        all.removeIf(rest -> rest.size() < 2);
+        if (!figures.isEmpty()) {
+            all.add(Stream.concat(earlier.time().stream(), figures.stream()).toList());
+        }
+        all.removeIf(columns -> !earlier.isList(columns));
+        return all;
     }
 
     static int[] partners(SeenFile earlier, SeenFile later, List<String> columns) {
@@ -101,6 +127,13 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
             return one.marks() == other.marks() && one.number() == other.number()
                     ? SeriesSign.SAME_NAME
                     : SeriesSign.REVISED_NAME;
+        }
+        if (earlier.family().equals(later.family())
+                && later.overtakes(earlier)
+                && other.stem().stream()
+                        .filter(word -> !one.stem().contains(word))
+                        .allMatch(SERIAL.asMatchPredicate())) {
+            return SeriesSign.SAME_NAME;
         }
         return earlier.family().containsAll(later.family()) || later.family().containsAll(earlier.family())
                 ? SeriesSign.UNCLEAR_NAME

@@ -21,7 +21,7 @@ enum SeriesSign {
     UNDATED(-5),
     /** Such as "corrected" or "v2". Enough for {@link #SAME_IDENTITIES} without a date. */
     REVISED_NAME(7),
-    /** The names differ only in periods, or in the number of a download. */
+    /** The names differ only in periods, in the number of a download, or in a serial number of files that go on. */
     SAME_NAME(2),
     /** Another number or a further word may mean a sender or a version, so equal identities alone decide nothing. */
     UNCLEAR_NAME(-3),

@@ -105,6 +105,20 @@ class SeriesChoiceTest implements Questions {
     }
 
     @Test
+    void takesNumberedExportsWhoseAmountsAndStatusesChange() throws IOException {
+        IntFunction<SourceFile> export = n -> file(
+                "bank-" + (310 + n) + ".csv",
+                "Day,Payee,State,Amount",
+                6 + 4 * n,
+                15 + 4 * n,
+                day -> "2025-08-" + day + ",Firm " + day % 7 + (day > 11 + 4 * n ? ",open," : ",paid,")
+                        + amount(day, n));
+
+        assertThat(series(each(3, export))).isEqualTo("OVERLAPPING complete ROWS []");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
     void updatesByKeyIfLaterFilesRepeatOnlyWhatChanged() throws IOException {
         IntFunction<SourceFile> export = n -> file("orders 2025-09-1" + n + ".csv", "Docket,Day,Amount", 1, 12, row -> {
             int number = row <= 3 && n > 1 ? 12 * (n - 2) + 3 * row + 1 : 12 * (n - 1) + row;
