@@ -64,7 +64,10 @@ final class WriteTable {
         this.contract = contract;
         this.counting = job.counting(history);
         this.parts = new JoinParts(job.store(), contract, counting);
-        MonthTotals totals = totals(counting);
+        MonthTotals totals = new MonthTotals(job.store(), contract);
+        for (CountingFile each : counting) {
+            totals.add(each.version(), each.entry(), each.ended(), each.summary());
+        }
         List<Figure> figures = Figure.of(TotalRules.of(contract), totals.totals());
         this.table = new Table(
                 contract,
@@ -85,14 +88,6 @@ final class WriteTable {
                 held(figures),
                 beside(file, "rejected"),
                 otherFiles);
-    }
-
-    private MonthTotals totals(List<CountingFile> files) throws IOException {
-        MonthTotals totals = new MonthTotals(job.store(), contract);
-        for (CountingFile each : files) {
-            totals.add(each.version(), each.entry(), each.ended(), each.summary());
-        }
-        return totals;
     }
 
     /** Nothing is added across units, the lines of a form, or the dates of snapshots. */
@@ -156,8 +151,11 @@ final class WriteTable {
 
     private List<Line> lastSheet(Result result) throws IOException {
         TotalsSheet sheet = new TotalsSheet(table, result);
+        MonthTotals totals = new MonthTotals(job.store(), contract);
         for (CountingFile file : counting) {
-            sheet.add(file, totals(List.of(file)));
+            totals.clear();
+            totals.add(file.version(), file.entry(), file.ended(), file.summary());
+            sheet.add(file, totals);
         }
         return sheet.finish();
     }

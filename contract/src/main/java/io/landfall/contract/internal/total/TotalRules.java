@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,9 @@ public final class TotalRules {
 
     private final DatasetContract contract;
     private final ZoneId zone;
+
+    /** By column. Finding the column of units searches all titles, which is too slow to repeat for each file. */
+    private final Map<String, Measure> measures = new ConcurrentHashMap<>();
 
     private TotalRules(DatasetContract contract) {
         this.contract = contract;
@@ -195,6 +199,10 @@ public final class TotalRules {
 
     /** How any column of numbers is summarised. */
     public Measure measure(String column) {
+        return measures.computeIfAbsent(column, this::findMeasure);
+    }
+
+    private Measure findMeasure(String column) {
         Summaries declared = contract.overview().summaries();
         List<String> per = form().map(FixedForm::by)
                 .or(() -> Optional.ofNullable(declared.per().get(column)))

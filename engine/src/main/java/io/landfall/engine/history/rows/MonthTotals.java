@@ -50,6 +50,13 @@ public final class MonthTotals {
         this.blocks = blocks;
     }
 
+    /** Begins again with no rows, which is cheaper than a new instance. */
+    public void clear() {
+        rows.clear();
+        totals.clear();
+        snapshots.clear();
+    }
+
     /** Adds the rows of a version that have not ended. Its summary saves reading them. */
     public void add(Version version, LedgerEntry entry, RowSet ended, Optional<RowSummary> summary) throws IOException {
         blocks.arriving(entry, summary);
