@@ -56,7 +56,7 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
                 + SeriesSign.SAME_IDENTITIES.times(share * share)
                 + SeriesSign.EQUAL_FIGURES.times(Math.pow(equal / paired, 2))
                 + SeriesSign.NEAR_FIGURES.times(nearness(earlier, later, partners))
-                + SeriesSign.RECURRING_IDENTITIES.when(!earlier.isList(identity))
+                + SeriesSign.RECURRING_IDENTITIES.when(recur(earlier, identity))
                 + SeriesSign.UNDATED.when(key.isEmpty() && earlier.date().isEmpty() && !earlier.listsPeriods())
                 + name.times(1);
         return Optional.of(new FilePair(earlier, later, partners, sameness, name));
@@ -77,8 +77,13 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
         if (!figures.isEmpty()) {
             all.add(Stream.concat(earlier.time().stream(), figures.stream()).toList());
         }
-        all.removeIf(columns -> !earlier.isList(columns));
+        all.removeIf(columns -> recur(earlier, columns));
         return all;
+    }
+
+    /** Whether more than a fifth of a file's rows have the identity of an earlier row. */
+    private static boolean recur(SeenFile file, List<String> identity) {
+        return 5 * file.distinct(identity) < 4 * file.size();
     }
 
     static int[] partners(SeenFile earlier, SeenFile later, List<String> columns) {
@@ -144,9 +149,12 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
         return Math.abs(sameness) >= SeriesSign.CLEAR;
     }
 
-    /** Whether the later file is surely the next export of the same source, and has further days. */
+    /** Whether the later file is surely the next export of the same source, and has further days. An original outlasts a few corrections. */
     boolean goesOn() {
-        return sameness >= SeriesSign.CLEAR && name != SeriesSign.OTHER_NAME && endsLater();
+        return sameness >= SeriesSign.CLEAR
+                && name != SeriesSign.OTHER_NAME
+                && earlier.revision().marks() <= later.revision().marks()
+                && endsLater();
     }
 
     boolean endsLater() {

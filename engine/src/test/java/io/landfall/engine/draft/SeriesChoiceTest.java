@@ -119,6 +119,13 @@ class SeriesChoiceTest implements Questions {
     }
 
     @Test
+    void leavesAFewCorrectionsToTheirOwnQuestion() throws IOException {
+        assertThat(series(sales("2025-08.csv", 10, 28, 1), sales("2025-08 corrections.csv", 12, 14, 2)))
+                .isEqualTo("ADDITIONS MODIFIED []");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
     void updatesByKeyIfLaterFilesRepeatOnlyWhatChanged() throws IOException {
         IntFunction<SourceFile> export = n -> file("orders 2025-09-1" + n + ".csv", "Docket,Day,Amount", 1, 12, row -> {
             int number = row <= 3 && n > 1 ? 12 * (n - 2) + 3 * row + 1 : 12 * (n - 1) + row;
