@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 final class DraftSeries {
     private static final int MAX_ANSWERS = 4;
 
+    /** Two names may be those of a file and its copy. */
+    private static final int MIN_NAMES = 3;
+
     private final String yaml;
     private final DatasetContract contract;
     private final List<SeenFile> files;
@@ -70,8 +73,13 @@ final class DraftSeries {
                         .allMatch(span -> span.first().equals(span.last()));
         this.place = !hasTime || !pairs.isEmpty() || questions.stated().series().isPresent()
                 ? DraftDates.place(files)
-                        .or(() -> hasTime || senders.edits().isEmpty() ? Optional.empty() : placeOfOnlyDate())
+                        .or(() -> hasTime || !areOfSeveralSources() ? Optional.empty() : placeOfOnlyDate())
                 : Optional.empty();
+    }
+
+    private boolean areOfSeveralSources() {
+        return !senders.edits().isEmpty()
+                || files.stream().map(SeenFile::family).distinct().count() >= MIN_NAMES;
     }
 
     /**

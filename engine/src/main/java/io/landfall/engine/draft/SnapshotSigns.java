@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
+import io.landfall.engine.history.Revision;
 import io.landfall.engine.value.Vocabulary;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -68,6 +69,18 @@ final class SnapshotSigns {
                         .ifPresent(earlier ->
                                 add(earlier.file, later.file, ChronoUnit.DAYS.between(earlier.day, later.day)));
             }
+        }
+        if (pairs == 0) {
+            // The first files of several senders have only their common name.
+            List<SeenFile> files = ofSenders.stream().flatMap(List::stream).toList();
+            List<String> common = files.stream()
+                    .limit(1)
+                    .flatMap(SnapshotSigns::name)
+                    .filter(word -> files.stream().allMatch(file -> name(file).anyMatch(word::equals)))
+                    .toList();
+            items = files.size() > 1 && areLevels(common) ? 1 : 0;
+            words = items;
+            names = items;
         }
         return sum();
     }
@@ -135,9 +148,18 @@ final class SnapshotSigns {
 
     private boolean isOnlyCalledSo(SeenFile file) {
         String sender = senders.of(file).toLowerCase(Locale.ROOT);
-        List<String> name =
-                file.family().stream().filter(word -> !sender.contains(word)).toList();
-        return !name.isEmpty() && name.stream().allMatch(SnapshotSigns::isLevel);
+        return areLevels(name(file).filter(word -> !sender.contains(word)).toList());
+    }
+
+    private static boolean areLevels(List<String> words) {
+        return !words.isEmpty() && words.stream().allMatch(SnapshotSigns::isLevel);
+    }
+
+    /** The words of its name, without those of its folders. */
+    private static Stream<String> name(SeenFile file) {
+        String path = file.sample().series();
+        return Revision.of(path.substring(path.lastIndexOf('/') + 1)).stem().stream()
+                .filter(file.family()::contains);
     }
 
     private boolean isWordless(SeenFile file) {

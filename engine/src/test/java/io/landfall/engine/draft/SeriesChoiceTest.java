@@ -211,6 +211,22 @@ class SeriesChoiceTest implements Questions {
                 .isEqualTo("ADDITIONS FILE []");
     }
 
+    @Test
+    void takesTheFirstStockOfSeveralSendersForSnapshots() throws IOException {
+        DatasetContract contract = draft(each(
+                3,
+                n -> file(
+                        "inventory " + List.of("Quay", "Hill", "Park").get(n - 1) + " 2025-08-14.csv",
+                        "Item,On hand",
+                        1,
+                        8,
+                        row -> "Item " + row + "," + amount(row, n))));
+
+        assertThat(contract.series().orElseThrow().kind()).isEqualTo(SeriesRules.Kind.SNAPSHOTS);
+        assertThat(contract.senders().names()).hasSize(3);
+        assertThat(asked).isEmpty();
+    }
+
     private SourceFile[] months(String header, IntFunction<String> value) {
         return each(
                 2,
