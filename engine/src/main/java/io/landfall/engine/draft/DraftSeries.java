@@ -155,7 +155,7 @@ final class DraftSeries {
         if (mayBeSnapshots) {
             all.add(candidate(Kind.SNAPSHOTS, false, whose));
         }
-        if (!pairs.isEmpty()) {
+        if (pairs.stream().anyMatch(pair -> pair.isOfOneSender(whose))) {
             if (hasTime || files.stream().allMatch(files.get(0)::sharesTime)) {
                 all.add(candidate(Kind.CUMULATIVE, false, whose));
             }
@@ -175,8 +175,7 @@ final class DraftSeries {
         if (relation == Relation.SENDERS) {
             Optional<DraftSenders> whose = senders.edits().isEmpty()
                     ? DraftSenders.ofPaths(files)
-                            .filter(named -> pairs.stream()
-                                    .noneMatch(pair -> named.of(pair.earlier()).equals(named.of(pair.later()))))
+                            .filter(named -> pairs.stream().noneMatch(pair -> pair.isOfOneSender(named)))
                             .or(() -> DraftSenders.ofEachFile(files))
                     : Optional.of(senders);
             return List.of(candidate(

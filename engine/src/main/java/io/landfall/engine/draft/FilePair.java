@@ -145,6 +145,10 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
                 : SeriesSign.OTHER_NAME;
     }
 
+    boolean isOfOneSender(DraftSenders senders) {
+        return senders.of(earlier).equals(senders.of(later));
+    }
+
     boolean isClear() {
         return Math.abs(sameness) >= SeriesSign.CLEAR;
     }

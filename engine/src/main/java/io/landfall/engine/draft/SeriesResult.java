@@ -141,9 +141,7 @@ final class SeriesResult {
         if (pair.sameness() > 0) {
             return pair.sameness() * twice;
         }
-        return version(pair.earlier()).sender().equals(version(pair.later()).sender())
-                ? -pair.sameness() * (1 - twice)
-                : 0;
+        return pair.isOfOneSender(candidate.senders()) ? -pair.sameness() * (1 - twice) : 0;
     }
 
     private boolean keepsDropped(FilePair pair) {

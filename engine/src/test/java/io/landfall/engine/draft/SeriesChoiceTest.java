@@ -227,6 +227,20 @@ class SeriesChoiceTest implements Questions {
         assertThat(asked).isEmpty();
     }
 
+    @Test
+    void addsUpTheListsOfThreeShopsUnderAnUnknownHeader() throws IOException {
+        assertThat(series(each(
+                        3,
+                        n -> file(
+                                List.of("Quay", "Hill", "Park").get(n - 1) + " 2025-08.csv",
+                                "Item,Charged",
+                                1,
+                                8,
+                                row -> "Item " + row + "," + amount(row * 7 % 11, n) + ".25"))))
+                .isEqualTo("ADDITIONS FILE []");
+        assertThat(asked).isEmpty();
+    }
+
     private SourceFile[] months(String header, IntFunction<String> value) {
         return each(
                 2,
