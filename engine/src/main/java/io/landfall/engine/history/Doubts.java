@@ -187,12 +187,13 @@ final class Doubts {
         return forFolder(pending, open, LostCorrections.offer(offered, version, withLosses.findings()));
     }
 
-    /** Whether a version waits although its content was deleted or overwritten. Without a series, no one reviews its question. */
+    /** Whether a version waits although its content was deleted or overwritten, and no one has ordered it back. It needs a series. */
     boolean hasLeft(Pending pending, Version version) {
         return rules.hasSeries()
                 && version.status() == Status.WAITING
                 && !pending.isInFolder(version)
-                && WaitingCorrections.base(pending, version).isEmpty();
+                && WaitingCorrections.base(pending, version).isEmpty()
+                && Links.toReplace(pending, version).isEmpty();
     }
 
     /** What a waiting version's question says about content that has left the folder. The findings name what it has overwritten itself. */
