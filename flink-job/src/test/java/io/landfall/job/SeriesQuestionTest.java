@@ -32,10 +32,11 @@ class SeriesQuestionTest {
             sales.send("d.csv", days(1, 9));
 
             SeriesRequest.Found found = found(sales);
-            assertThat(found.text().english()).contains("new rows only", "5 rows", "15");
+            assertThat(found.text().english()).contains("each file adds its rows", "5 rows", "15");
             assertThat(found.answers()).hasSize(2);
             Answer cumulative = found.answers().get(1);
-            assertThat(cumulative.label().english()).contains("all rows so far", "9 rows", "45");
+            assertThat(cumulative.label().english())
+                    .contains("replaces the earlier ones that it covers", "9 rows", "45");
 
             sales.order("edit", "changes", Json.text(List.of(cumulative.edit())));
 
@@ -54,8 +55,8 @@ class SeriesQuestionTest {
 
             assertThat(found(sales).answers())
                     .singleElement()
-                    .satisfies(answer ->
-                            assertThat(answer.label().english()).contains("new and updated rows", "20 rows", "210"));
+                    .satisfies(answer -> assertThat(answer.label().english())
+                            .contains("replaces the earlier rows of its days", "20 rows", "210"));
         }
     }
 

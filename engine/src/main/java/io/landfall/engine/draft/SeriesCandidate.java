@@ -6,6 +6,7 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.question.DraftQuestions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,12 +65,7 @@ record SeriesCandidate(
 
     /** As an answer. */
     Message inWords() {
-        Message relation = switch (kind) {
-            case ADDITIONS -> Message.of("draft.series.additions");
-            case CUMULATIVE -> Message.of("draft.series.cumulative");
-            case SNAPSHOTS -> Message.of("draft.series.snapshots");
-            case OVERLAPPING -> isComplete ? Message.of("draft.series.complete") : Message.of("draft.series.by-key");
-        };
+        Message relation = DraftQuestions.relation(kind, isComplete);
         if (!assumesSenders) {
             return relation;
         }

@@ -14,10 +14,10 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
-import io.landfall.contract.internal.series.SeriesWords;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
@@ -26,8 +26,9 @@ import io.landfall.engine.history.Decide;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.Step;
-import io.landfall.engine.history.rows.MovedMonths;
+import io.landfall.engine.history.VersionRows.Selection;
 import io.landfall.engine.history.rows.StoredVersionRows;
+import io.landfall.engine.question.DraftQuestions;
 import io.landfall.engine.worker.WorkerRequest;
 import java.io.IOException;
 import java.time.Instant;
@@ -168,8 +169,21 @@ public record SeriesRequest(String dataset, String sha256) implements WorkerRequ
     }
 
     private static Message result(Hdfs hdfs, DatasetState state, DatasetContract contract) throws IOException {
-        return Message.of("series.result")
-                .with("kind", SeriesWords.of(contract.series().orElseThrow().kind()))
-                .with("totals", MovedMonths.allTime(hdfs, state, contract));
+        List<Selection> counting = state.counting().stream()
+                .map(version -> new Selection(version, RowSet.ALL.minus(state.ended(version.id()))))
+                .toList();
+        long rows = counting.stream()
+                .mapToLong(each -> each.rows().sizeAmong(each.version().stored().rows()))
+                .sum();
+        Message result = new StoredVersionRows(hdfs, new Rules(contract))
+                .totals(counting).stream()
+                        .findFirst()
+                        .map(total -> Message.of("draft.series.total")
+                                .with("rows", rows)
+                                .with("column", (total.title() + " " + total.unit()).strip())
+                                .with("total", total.amount()))
+                        .orElse(Message.of("draft.series.rows").with("rows", rows));
+        SeriesRules series = contract.series().orElseThrow();
+        return DraftQuestions.withResult(DraftQuestions.relation(series.kind(), series.complete()), result);
     }
 }

@@ -1,6 +1,7 @@
 package io.landfall.engine.question;
 
 import io.landfall.contract.internal.recording.TimeBase.Unit;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Kind;
@@ -84,7 +85,18 @@ public final class DraftQuestions {
         return question.kind() == Kind.SAME_ROWS && isOnlyOfDrafts(question);
     }
 
-    private static Message withResult(Message answer, Message result) {
+    /** A kind of series as an answer. */
+    public static Message relation(SeriesRules.Kind kind, boolean isComplete) {
+        return switch (kind) {
+            case ADDITIONS -> Message.of("draft.series.additions");
+            case CUMULATIVE -> Message.of("draft.series.cumulative");
+            case SNAPSHOTS -> Message.of("draft.series.snapshots");
+            case OVERLAPPING -> isComplete ? Message.of("draft.series.complete") : Message.of("draft.series.by-key");
+        };
+    }
+
+    /** An answer with its rows and total. */
+    public static Message withResult(Message answer, Message result) {
         return Message.of("draft.series.answer").with("answer", answer).with("result", result);
     }
 

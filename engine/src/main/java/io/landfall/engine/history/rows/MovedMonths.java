@@ -63,21 +63,6 @@ public final class MovedMonths {
                         .with("months", shown));
     }
 
-    /** The rows that count and their first totals, such as "12 rows, Amount 4,210.00". */
-    public static List<Message> allTime(Hdfs hdfs, DatasetState state, DatasetContract contract) throws IOException {
-        MonthTotals totals = totals(hdfs, state, contract);
-        long rows = totals.rows().values().stream().mapToLong(Long::longValue).sum();
-        List<Message> words =
-                new ArrayList<>(List.of(Message.of("series.result.rows").with("rows", rows)));
-        Figure.of(TotalRules.of(contract), totals.totals()).stream()
-                .limit(MAX_FIGURES)
-                .forEach(figure -> figure.total()
-                        .ifPresent(total -> words.add(Message.of("series.result.total")
-                                .with("column", title(contract, figure))
-                                .with("amount", total))));
-        return words;
-    }
-
     private static MonthTotals totals(Hdfs hdfs, DatasetState state, DatasetContract contract) throws IOException {
         MonthTotals totals = new MonthTotals(hdfs, contract);
         for (Version version : state.counting()) {
