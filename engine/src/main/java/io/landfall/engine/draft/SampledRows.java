@@ -197,6 +197,12 @@ final class SampledRows implements VersionRows {
     @Override
     public void takeAsLost(Predicate<Version.Stored> rows) {}
 
+    /** A draft tries such texts as a key. */
+    @Override
+    public boolean hasDistinctTexts(Version version) {
+        return false;
+    }
+
     @Override
     public RowSet repeatedKeys(Version version, boolean firstCounts) {
         return RowSet.NONE;

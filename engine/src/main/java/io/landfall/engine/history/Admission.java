@@ -274,6 +274,9 @@ final class Admission {
         compare(pending, version, other -> isAbout(version, other)).stream()
                 .filter(finding -> isAbout(version, finding.other()) || !isAbout(finding.other(), version))
                 .forEach(found::add);
+        moves.doubted(pending, version)
+                .filter(moved -> found.stream().noneMatch(known -> known.other().equals(moved.other())))
+                .ifPresent(found::add);
         return new Case(id, pending.fork(), found);
     }
 

@@ -83,6 +83,12 @@ record Finding(
         return new Finding(Doubt.Topic.OVERLAP, other, rows, weight, Doubt.Answer.UPDATE, text);
     }
 
+    /** The names show a correction, but the rows don't show which of several it is about. */
+    static Finding unpaired(Version other, DoubtPolicy.Effect weight) {
+        Message text = Message.of("doubt.overlap").with("file", named(other));
+        return new Finding(Doubt.Topic.REPEATS, other, 0, weight, Doubt.Answer.UPDATE, text, true, true);
+    }
+
     Finding contradictingKey() {
         Message reason =
                 Message.of("doubt.other-texts").with("file", named(other)).with("rows", rows);

@@ -2,9 +2,11 @@ package io.landfall.engine.history;
 
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,10 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Weighs the rows that have the same identity in two versions of a series. With other figures they are a revision, of another sender,
+ * Weighs the rows that have the same identity in two versions. With other figures they are a revision, of another sender,
  * or of another date. Rows can't show which, but names may.
  */
 final class Identities {
@@ -27,29 +32,81 @@ final class Identities {
 
     private final Rules rules;
     private final VersionRows rows;
-    private final Map<String, List<String>> periodsByName = new HashMap<>();
+    private final Map<String, Name> names = new HashMap<>();
+
+    private record Name(Revision revision, List<String> source, List<String> periods) {}
 
     Identities(Rules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
     }
 
-    /** Without a key: the pairs with those versions whose rows one may revise, beyond chance. */
+    /** Without a key: the pairs with those versions whose rows one may revise, beyond chance. A marked correction may have none. */
     List<Shared> revised(Pending pending, Version version, Function<String, Optional<Version>> others)
             throws IOException {
-        if (!rules.hasSeries() || !rules.key().isEmpty() || rules.hasReadings()) {
+        boolean isCompared = rules.hasSeries()
+                || (rules.policy().ofConflict() != DoubtPolicy.Effect.NOTHING
+                        && version.facts().span().isPresent());
+        if (!isCompared || !rules.key().isEmpty() || rules.hasReadings()) {
             return List.of();
         }
+        Function<String, Optional<Version>> wanted = id -> others.apply(id)
+                .filter(other -> (rules.hasSeries() || areOfOneSource(version, other)) && mayRevise(version, other));
+        List<Shared> rivals = new ArrayList<>(rows.find(version, By.LABELS, wanted, MAX_RIVALS));
+        if (rivals.size() >= MAX_RIVALS) {
+            rivals.addAll(earlierRivals(pending, version, wanted, rivals));
+        }
         List<Shared> found = new ArrayList<>();
-        for (Shared shared : rows.find(
-                version, By.LABELS, id -> others.apply(id).filter(other -> mayRevise(version, other)), MAX_RIVALS)) {
-            if (!shared.mine().equals(shared.equal())
-                    && isBeyondChance(
-                            version, pending.get(shared.other()), shared.mine().size())) {
+        for (Shared shared : rivals) {
+            if (shared.mine().isEmpty()
+                    || (!shared.mine().equals(shared.equal())
+                            && isBeyondChance(
+                                    version,
+                                    pending.get(shared.other()),
+                                    shared.mine().size()))) {
                 found.add(shared);
             }
         }
         return found;
+    }
+
+    /** Behind the latest rivals, those that stand out without being read: by their names, or by having the same size and span. */
+    private List<Shared> earlierRivals(
+            Pending pending, Version version, Function<String, Optional<Version>> wanted, List<Shared> latest)
+            throws IOException {
+        Set<String> known = latest.stream().map(Shared::other).collect(Collectors.toSet());
+        Predicate<Version> fits =
+                other -> other.stored().rows() == version.stored().rows()
+                        && other.facts().span().equals(version.facts().span());
+        boolean isRare = known.stream().map(pending::get).noneMatch(fits);
+        Set<String> ids = pending
+                .all(other ->
+                        !known.contains(other.id()) && ((isRare && fits.test(other)) || areMarked(version, other)))
+                .stream()
+                .map(Version::id)
+                .filter(id -> !id.equals(version.id()))
+                .collect(Collectors.toSet());
+        return ids.isEmpty()
+                ? List.of()
+                : rows.find(
+                        version, By.LABELS, id -> ids.contains(id) ? wanted.apply(id) : Optional.empty(), MAX_RIVALS);
+    }
+
+    /** A contract without a series may take the same goods from any number of unnamed senders. */
+    private boolean areOfOneSource(Version one, Version other) {
+        Name mine = name(one);
+        Name theirs = name(other);
+        return (!one.sender().isEmpty() && one.sender().equals(other.sender()))
+                || (mine.source().equals(theirs.source())
+                        && (!mine.periods().equals(theirs.periods())
+                                || mine.revision()
+                                        .stem()
+                                        .equals(theirs.revision().stem())))
+                || areMarked(one, other);
+    }
+
+    private boolean areMarked(Version one, Version other) {
+        return name(one).revision().hasOtherMarks(name(other).revision()) && Revision.areMarked(one, other);
     }
 
     /** Paths, series and answers relate some versions already. The files of a log that meet within a second stay unread. */
@@ -68,24 +125,50 @@ final class Identities {
     private boolean isBeyondChance(Version version, Version other, long pairs) throws IOException {
         long mine = version.stored().rows();
         long theirs = other.stored().rows();
-        if (corrects(version, other, pairs)
+        if (areMarked(version, other)
+                || corrects(version, other, pairs)
                 || corrects(other, version, pairs)
                 || (pairs == Math.min(mine, theirs) && Math.max(mine, theirs) > 1)) {
             return true;
         }
         long possible = pairs > 1 ? possiblePairs(version, other) : Long.MAX_VALUE;
-        return pairs >= possible || (pairs >= MIN_PAIRS && 2 * pairs > possible);
+        return pairs >= possible
+                || (pairs >= MIN_PAIRS && (2 * pairs > possible || (namesEachRow(version) && namesEachRow(other))));
+    }
+
+    /** Goods recur from day to day, and orders don't. */
+    private boolean namesEachRow(Version version) throws IOException {
+        return version.facts()
+                        .span()
+                        .filter(span -> span.last().isAfter(span.first().plusDays(1)))
+                        .isPresent()
+                && rows.hasDistinctTexts(version);
     }
 
     /** The number of rows in the time that two versions share, in the one that has fewer. */
     long possiblePairs(Version one, Version other) throws IOException {
         Optional<Span> mine = one.facts().span();
         Optional<Span> theirs = other.facts().span();
+        if (one.facts().recorded().isPresent() && other.facts().recorded().isPresent()) {
+            return Math.min(readingsDuring(one, other), readingsDuring(other, one));
+        }
         return mine.isEmpty() || theirs.isEmpty() || !mine.get().overlaps(theirs.get())
                 ? Math.min(one.stored().rows(), other.stored().rows())
                 : Math.min(
                         rows.within(one, theirs.get()).size(),
                         rows.within(other, mine.get()).size());
+    }
+
+    /** An estimate for runs that count their time since 1970, as if the readings were evenly spaced. */
+    private static long readingsDuring(Version run, Version other) {
+        Span own = run.facts().recorded().orElseThrow();
+        Span theirs = other.facts().recorded().orElseThrow();
+        Duration shared = Duration.between(
+                Collections.max(List.of(own.first(), theirs.first())),
+                Collections.min(List.of(own.last(), theirs.last())));
+        double share = (shared.toMillis() + 1.0)
+                / (Duration.between(own.first(), own.last()).toMillis() + 1);
+        return 1 + Math.round(share * (run.stored().rows() - 1));
     }
 
     /** Whether the names show that one of two versions revises the other: as a corrected copy, or as a later export. */
@@ -103,11 +186,9 @@ final class Identities {
                                         pairs, version.stored().rows())));
     }
 
-    /** "Harbour final" is no copy of "Station", if only identities relate the two. */
+    /** Where only identities relate two files, their names must be alike. */
     boolean corrects(Version one, Version other, long pairs) {
-        List<String> mine = Revision.source(one.name());
-        List<String> theirs = Revision.source(other.name());
-        return rules.corrects(one, other, pairs) && (mine.containsAll(theirs) || theirs.containsAll(mine));
+        return rules.corrects(one, other, pairs) && Revision.mayHaveOneSource(one, other);
     }
 
     static boolean haveOneSource(Version one, Version other) {
@@ -126,7 +207,12 @@ final class Identities {
     }
 
     private List<String> periods(Version version) {
-        return periodsByName.computeIfAbsent(version.name(), Revision::periods);
+        return name(version).periods();
+    }
+
+    private Name name(Version version) {
+        return names.computeIfAbsent(
+                version.name(), path -> new Name(Revision.of(path), Revision.source(path), Revision.periods(path)));
     }
 
     /** Whether most rows with equal keys have other texts, as when two accounts number their rows alike. */

@@ -1,6 +1,9 @@
 package io.landfall.engine.history;
 
+import static java.time.temporal.ChronoUnit.DAYS;
+
 import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.message.Message;
 import java.io.IOException;
@@ -40,10 +43,12 @@ final class Moves {
             return Optional.empty();
         }
         boolean isSavedAnew = !version.modified().equals(old.modified());
-        if (old.status() != Status.ACCEPTED
-                || (isSavedAnew && (isOfLaterDay(version, old) || rules.areTwoForms(version, old)))) {
-            return Optional.empty();
-        }
+        return old.status() == Status.ACCEPTED && (!isSavedAnew || mayBeMended(version, old))
+                ? Optional.of(moved(version, old))
+                : Optional.empty();
+    }
+
+    private Finding moved(Version version, Version old) {
         boolean isCorrected = !old.stored().corrections().isEmpty();
         Finding moved = Finding.ofSuccessor(
                 rules,
@@ -51,7 +56,29 @@ final class Moves {
                 isCorrected
                         ? Message.of("doubt.moved-uncorrected").with("file", old.name())
                         : Message.of("doubt.moved").with("file", old.name()));
-        return Optional.of(isCorrected || isOfLaterDay(version, old) ? moved.withoutRecommendation() : moved);
+        return isCorrected || isOfLaterDay(version, old) ? moved.withoutRecommendation() : moved;
+    }
+
+    /** The version that an accepted one may have been moved from, and that still counts. Archiving both ends no open doubt. */
+    Optional<Finding> doubted(Pending pending, Version version) {
+        List<String> asked = version.decision()
+                .doubt()
+                .filter(doubt -> !doubt.options().isEmpty())
+                .map(Doubt::others)
+                .orElse(List.of());
+        return twins(pending, version).stream()
+                .filter(old -> (pending.isInFolder(version) || asked.contains(old.id()))
+                        && mayHaveMoved(pending, version, old))
+                .max(Comparator.comparing(old -> old.stored().sealedAt()))
+                .map(old -> moved(version, old).withoutRecommendation());
+    }
+
+    private boolean mayHaveMoved(Pending pending, Version version, Version old) {
+        return version.stored().sealedAt().isAfter(old.stored().sealedAt())
+                && pending.counts(old)
+                && mayBeMended(version, old)
+                && !pending.isInFolder(old)
+                && Links.between(version, old).isEmpty();
     }
 
     /** If a file was left out where it had been moved to, it still counts for its old sender when it is edited. */
@@ -70,7 +97,7 @@ final class Moves {
                         .withoutRecommendation());
     }
 
-    /** Ends a version that has left the folder just after its bytes were accepted under another name. */
+    /** Ends a version that has left the folder just after its bytes were accepted under another name. If it is unclear, that is amber. */
     void leave(Pending pending, Version old, Instant now) throws IOException {
         for (Version twin : twins(pending, old)) {
             Instant sealed = twin.stored().sealedAt();
@@ -83,6 +110,19 @@ final class Moves {
                 return;
             }
         }
+        for (Version twin : twins(pending, old)) {
+            if (twin.status() == Status.ACCEPTED && mayHaveMoved(pending, twin, old) && pending.isInFolder(twin)) {
+                Doubts.note(pending, twin.id(), List.of(moved(twin, old)));
+            }
+        }
+    }
+
+    /** Has the doubts reviewed that a version raised by leaving the folder. */
+    void comeBack(Pending pending, Version version) {
+        twins(pending, version).stream()
+                .filter(twin -> twin.status() == Status.ACCEPTED
+                        && twin.decision().doubt().isPresent())
+                .forEach(pending::put);
     }
 
     /** Whether a version has ended for another with its bytes. It is compared again if its file returns. */
@@ -125,6 +165,24 @@ final class Moves {
                 && old.stored().corrections().isEmpty()
                 && !(isOfLaterDay(version, old)
                         && rules.day(version).isAfter(LocalDate.ofInstant(version.modified(), ZoneOffset.MAX)));
+    }
+
+    /**
+     * Whether equal bytes may be one file under a mended name. A later date is that of the next period, unless the old file was
+     * already saved around that date, and the new one followed within half a period.
+     */
+    private boolean mayBeMended(Version version, Version old) {
+        if (rules.areTwoForms(version, old) && !version.modified().equals(old.modified())) {
+            return false;
+        }
+        if (!isOfLaterDay(version, old)) {
+            return true;
+        }
+        long period = DAYS.between(rules.day(old), rules.day(version));
+        long late = DAYS.between(rules.day(version), LocalDate.ofInstant(old.modified(), ZoneOffset.UTC));
+        Duration delay =
+                Duration.between(old.stored().sealedAt(), version.stored().sealedAt());
+        return -period < 2 * late && late < period && delay.multipliedBy(2).compareTo(Duration.ofDays(period)) < 0;
     }
 
     private boolean isOfLaterDay(Version version, Version old) {

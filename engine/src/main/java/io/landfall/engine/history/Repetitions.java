@@ -83,8 +83,10 @@ final class Repetitions {
                         .ifPresent(finding -> found.putIfAbsent(shared.other(), finding));
             }
         }
-        byIdentities(pending, version, others)
-                .forEach(finding -> found.put(finding.other().id(), finding));
+        for (Finding finding : byIdentities(pending, version, others)) {
+            // Without a series, only equal rows let a file wait.
+            found.merge(finding.other().id(), finding, (equal, revised) -> rules.hasSeries() ? revised : equal);
+        }
         beyondUpdates(pending, version, isNews)
                 .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
         return List.copyOf(found.values());
@@ -92,8 +94,11 @@ final class Repetitions {
 
     private static boolean mayBeOneRecording(Version version, Version other) {
         return !Rules.areOfTwoSenders(version, other)
-                && version.facts().span().isPresent()
-                && other.facts().span().isPresent();
+                && version.facts()
+                        .recorded()
+                        .flatMap(own -> other.facts().recorded().map(own::overlaps))
+                        .orElse(version.facts().span().isPresent()
+                                && other.facts().span().isPresent());
     }
 
     /** Keys that the rows contradict identify nothing. Both files count if neither their rows nor their names are alike. */
@@ -118,15 +123,16 @@ final class Repetitions {
         boolean isMost = isMost(shared.mine(), version, other);
         // Readings of two rigs are equal at times, such as when both are off.
         long possible = rules.hasReadings() ? identities.possiblePairs(version, other) : count;
+        boolean countsTime = version.facts().recorded().isPresent();
         boolean repeats = rules.hasReadings()
-                ? shared.dated() && 2 * count > possible
+                ? (shared.dated() || countsTime) && 2 * count > possible
                 : isMost || (shared.dated() && !Rules.areOfTwoSenders(version, other));
         if (!repeats || arePricesOfTwoSenders(version, other) || isOtherPeriod(version, other, shared)) {
             return Optional.empty();
         }
         boolean isUnclear = Succession.isClearlyFewer(count, possible)
                 || (count < Math.min(version.stored().rows(), other.stored().rows())
-                        && identities.mayBeOfTwoPeriods(version, other));
+                        && (countsTime || identities.mayBeOfTwoPeriods(version, other)));
         return judge(pending, version, shared, isMost && isNews.test(other))
                 .map(finding -> finding.withRevision(rules, version))
                 .map(finding -> isUnclear && !identities.areNamedAsRevision(version, other, count)
@@ -151,6 +157,12 @@ final class Repetitions {
             Version other = pending.get(shared.other());
             long pairs = shared.mine().size();
             long equal = shared.equal().size();
+            if (pairs == 0) {
+                if (pending.counts(version) && pending.counts(other)) {
+                    all.add(Finding.unpaired(other, rules.policy().ofConflict()));
+                }
+                continue;
+            }
             boolean isClear = identities.areNamedAsRevision(version, other, pairs)
                     || (2 * equal >= pairs && !identities.mayBeOfTwoPeriods(version, other));
             judge(pending, version, shared, false)
@@ -353,11 +365,14 @@ final class Repetitions {
 
     /** Whether a version has most rows of another, and all of its time. */
     private static boolean standsFor(Version version, Version other, RowSet repeated) {
-        boolean leavesRows = version.facts()
-                .span()
-                .flatMap(own -> other.facts().span().filter(old -> !own.covers(old)))
+        boolean leavesRows = time(version)
+                .flatMap(own -> time(other).filter(old -> !own.covers(old)))
                 .isPresent();
         return 2 * repeated.size() > other.stored().rows() && !leavesRows;
+    }
+
+    private static Optional<Span> time(Version version) {
+        return version.facts().recorded().or(version.facts()::span);
     }
 
     private static boolean isMost(RowSet pairs, Version one, Version other) {

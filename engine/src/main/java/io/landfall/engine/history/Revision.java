@@ -54,6 +54,24 @@ public record Revision(List<String> stem, int marks, int number, int copy) {
                         : hasStem || (hasDate && date(one).isPresent()));
     }
 
+    /** Whether a word or a version's number shows that either file corrects the other. "(2)" may be any further download. */
+    public static boolean areMarked(Version one, Version other) {
+        return of(one.name()).hasOtherMarks(of(other.name()))
+                && (corrects(one, other) || corrects(other, one))
+                && mayHaveOneSource(one, other);
+    }
+
+    boolean hasOtherMarks(Revision other) {
+        return marks != other.marks || number != other.number;
+    }
+
+    /** "Harbour final" is no copy of "Station". */
+    static boolean mayHaveOneSource(Version one, Version other) {
+        List<String> mine = source(one.name());
+        List<String> theirs = source(other.name());
+        return mine.containsAll(theirs) || theirs.containsAll(mine);
+    }
+
     /** The words and numbers with which a path names dates, months and years. */
     public static List<String> periods(String path) {
         List<String> periods = new ArrayList<>(of(path).stem);

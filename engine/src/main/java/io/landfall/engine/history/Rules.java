@@ -154,7 +154,7 @@ public final class Rules {
                 && !file.dataset().equals(Layout.PROBE)
                 && (hasSeries()
                         ? recording
-                                .filter(runs -> runs.time() instanceof TimeBase.Elapsed)
+                                .filter(runs -> runs.time() instanceof TimeBase.Elapsed time && !time.since1970())
                                 .isEmpty()
                         : skipsCopies() || hasDeliveries());
     }

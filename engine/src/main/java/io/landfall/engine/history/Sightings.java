@@ -218,6 +218,7 @@ final class Sightings {
     }
 
     private void comeBack(Pending pending, Version version) throws IOException {
+        moves.comeBack(pending, version);
         if (moves.wasMovedAway(pending, version)) {
             displacement.set(pending, version.id(), Status.WAITING, "");
             admission.admit(pending, version.id(), Map.of());

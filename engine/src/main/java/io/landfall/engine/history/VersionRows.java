@@ -44,7 +44,8 @@ public interface VersionRows {
     record Selection(Version version, RowSet rows) {}
 
     /**
-     * Finds the other versions that share rows with one, among those of the state and those that are arriving.
+     * Finds the other versions that share rows with one, among those of the state and those that are arriving. By {@link
+     * By#LABELS}, a {@linkplain Revision#areMarked marked} correction or original needs only an identity in common, and no pair.
      *
      * @param among gives the version of an id if it is wanted. Its stored rows are the ones to compare.
      * @param limit the search may stop after so many, the latest arrivals first
@@ -75,6 +76,9 @@ public interface VersionRows {
 
     /** The rows whose time is in a span. */
     RowSet within(Version version, Span span) throws IOException;
+
+    /** Whether no two rows of a version have the same texts, whatever their dates and figures. */
+    boolean hasDistinctTexts(Version version) throws IOException;
 
     /** The rows whose key is in a later row of the same version, or in an earlier one if the first counts. */
     RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
+import io.landfall.contract.internal.history.FileStatus;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -161,9 +162,86 @@ class IdentitiesTest {
         data.put("East/a.csv", orders(1, 12, 0));
         data.put("West/a.csv", orders(1, 12, 1));
         data.put("West/b.csv", orders(12, 20, 2));
-        data.put("East/c.csv", join(orders(1, 3, 3), rows(4, 12, n -> day(n) + ",return " + n + ",5")));
+        data.put("East/c.csv", join(orders(1, 3, 3), rows(4, 12, n -> day(n) + ",return,5")));
 
         assertThat(data.state.doubted()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b.csv, 3", "a corrected.csv, 1"})
+    void aFewRevisedRowsAmongNewOnesAskIfTextsOrNamesShowThem(String name, int revised) throws Exception {
+        SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
+        data.put("a.csv", orders(1, 12, 0));
+
+        String next = data.put(name, join(orders(1, revised, 3), rows(1, 12, n -> day(n) + ",return " + n + ",5")));
+
+        assertThat(data.doubt(next).recommendation()).isEmpty();
+        data.answer(next, Answer.UPDATE);
+        assertThat(data.counting()).hasSize(24);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCorrectionOfOneOfTwoAlikeRowsAsks(boolean comesFirst) throws Exception {
+        SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
+        data.lasting.put(Topic.REPEATS, Answer.REPLACE);
+        String correction = day(2) + ",tea,77";
+        if (comesFirst) {
+            data.put("till corrected.csv", correction);
+        }
+        String asked = data.put("till.csv", rows(0, 5, n -> day(1 + n / 2) + ",tea," + n));
+        if (!comesFirst) {
+            asked = data.put("till corrected.csv", correction);
+        }
+
+        assertThat(data.doubt(asked).recommendation()).isEmpty();
+        data.answer(asked, Answer.ADD);
+        assertThat(data.state.doubted()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders v2.csv, 5", "resent.csv, 6"})
+    void anOriginalIsFoundBehindManyFilesThatShareOneIdentity(String name, int count) throws Exception {
+        SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
+        String original = data.put("orders.csv", orders(1, 6, 0));
+        for (int i = 1; i <= 17; i++) {
+            data.put(
+                    "till " + i + ".csv",
+                    orders(1, 1, 10 + i)[0],
+                    day(1) + ",tip " + i + ",1",
+                    day(6) + ",fee " + i + ",1");
+        }
+        assertThat(data.state.doubted()).isEmpty();
+
+        assertThat(data.doubt(data.put(name, orders(1, count, 7))).others()).containsExactly(original);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "reading: ask, orders v2.csv, AMBER",
+        "duplicates: skip, orders 2026-09-13.csv, AMBER",
+        "duplicates: skip, other shop.csv, COUNTS",
+        "reading: strict, orders v2.csv, COUNTS"
+    })
+    void withoutASeriesARevisionFromOneSourceIsAmber(String contract, String name, FileStatus status) throws Exception {
+        SmallDataset data = new SmallDataset(root, HEADER, contract);
+        data.put("orders.csv", orders(1, 12, 0));
+
+        assertThat(data.status(data.put(name, orders(1, 12, 7)))).isEqualTo(status);
+        assertThat(data.counting()).hasSize(24);
+    }
+
+    @Test
+    void runsThatCountTimeSince1970AreComparedWhereTheyOverlap() throws Exception {
+        IntFunction<String> reading = n -> (1_790_000_000 + n) + "," + n % 7;
+        SmallDataset data = new SmallDataset(root, "epoch,amount", ADDITIONS, RECORDING.formatted("epoch"));
+        data.put("a.csv", rows(0, 39, reading));
+        data.put("other rig.csv", rows(0, 39, n -> n < 5 ? reading.apply(n) : reading.apply(n) + "5.5"));
+        assertThat(data.state.doubted()).isEmpty();
+
+        data.answer(data.put("b.csv", rows(30, 69, reading)), Answer.UPDATE);
+
+        assertThat(data.counting()).hasSize(110);
     }
 
     @Test

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.layout.FileRef;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that are moved, overwritten or deleted. */
@@ -54,6 +57,59 @@ class MovedFilesTest {
 
         assertThat(data.status(wrong)).isEqualTo(FileStatus.REPLACED);
         assertThat(data.status(right)).isEqualTo(FileStatus.COUNTS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2026-09-30.csv, 2026-04-30.csv", "2025-05-31.csv, 2026-05-31.csv"})
+    void aMendedNameIsAmberIfTheOldOneGoesMuchLater(String before, String after) throws Exception {
+        SmallDataset data = new SmallDataset(root, "item,amount", STOCK);
+        String wrong = data.put(before, "tea,4");
+        String right = data.copy(wrong, after);
+        data.clock = data.clock.plus(Duration.ofDays(2));
+
+        data.delete(before);
+        assertThat(data.status(right)).isEqualTo(FileStatus.AMBER);
+        data.commit(new Step.Presence(FileRef.idOf("sales", before), false));
+        assertThat(data.state.doubted()).isEmpty();
+        data.delete(before);
+        data.delete(after);
+        data.review();
+
+        data.answer(right, Answer.REPLACE);
+        assertThat(data.status(wrong)).isEqualTo(FileStatus.REPLACED);
+        assertThat(data.state.doubted()).isEmpty();
+    }
+
+    @Test
+    void aFileThatIsSavedAnewUnderALaterDateAsksUnlessAPeriodHasPassed() throws Exception {
+        SmallDataset data = new SmallDataset(root, "item,amount", STOCK);
+        data.put("2026-04-30.csv", "tea,4");
+        data.delete("2026-04-30.csv");
+        String mended = data.put("2026-05-31.csv", "tea,4");
+        assertThat(data.doubt(mended).recommendation()).isEmpty();
+        data.answer(mended, Answer.REPLACE);
+
+        data.clock = data.clock.plus(Duration.ofDays(1));
+        data.delete("2026-05-31.csv");
+        data.put("2026-06-01.csv", "tea,4");
+
+        assertThat(data.counting()).hasSize(2);
+        assertThat(data.state.doubted()).isEmpty();
+    }
+
+    @Test
+    void aMoveThatAnEarlierReleaseMissedIsAmberUntilAPersonKeepsBoth() throws Exception {
+        SmallDataset data = new SmallDataset(root, "item,amount", STOCK);
+        data.put("2026-09-30.csv", "tea,4");
+        String right = data.put("2026-04-30.csv", "tea,4");
+        data.deleteUnnoticed("2026-09-30.csv");
+
+        data.commit(new Step.Review(right, Map.of()));
+        assertThat(data.counting()).hasSize(2);
+        data.answer(right, Answer.ADD);
+        data.commit(new Step.Review(right, Map.of()));
+
+        assertThat(data.state.doubted()).isEmpty();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.FileStatus;
+import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
@@ -103,6 +104,7 @@ final class SmallDataset {
             case "heading" -> "string" + FROM_GROUP;
             case "time" ->
                 "timestamp, logicalTypeOptions: {format: 'yyyy-MM-dd HH:mm', defaultTimezone: Europe/Berlin}";
+            case "epoch" -> "number, customProperties: [{property: landfall.unit, value: s since 1970}]";
             case "amount", "price" -> "number";
             default -> "string";
         };
@@ -192,7 +194,8 @@ final class SmallDataset {
                         sender,
                         span,
                         FileDates.of(rules.contract(), entry, span),
-                        stored.delivery(Version.Stored.of(entry))));
+                        stored.delivery(Version.Stored.of(entry)),
+                        stored.recorded(Version.Stored.of(entry))));
     }
 
     void damage(String id) throws IOException {
@@ -214,6 +217,21 @@ final class SmallDataset {
 
     void delete(String name) throws Exception {
         commit(new Step.Presence(FileRef.idOf("sales", name), true));
+    }
+
+    /** Only marks the place, as release 1.2 did. */
+    void deleteUnnoticed(String name) {
+        Place place = state.place(FileRef.idOf("sales", name)).orElseThrow();
+        state.apply(new Change(
+                state.number() + 1,
+                new Change.Cause(Change.Kind.FOLDER, "", clock, "", Message.NONE, 0),
+                rules.contract().sha256(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(new Place(place.file(), place.unit(), place.outcome(), place.version(), true)),
+                Effect.NONE));
     }
 
     void expire() throws Exception {

@@ -178,7 +178,8 @@ final class Comparisons {
         boolean mayRepeat = shape.hasLabels()
                 && (one.facts().span().equals(other.facts().span())
                         || (shape.labelsIdentify() && Rules.meeting(one, other).isEmpty()));
-        return mayRepeat || (hasDistinctLabels(one) && hasDistinctLabels(other));
+        Function<Block, RowHashes> labels = block -> shape.hashes(block, By.LABELS);
+        return mayRepeat || (areDistinct(one, labels) && areDistinct(other, labels));
     }
 
     private boolean shareTime(Version one, Version other) {
@@ -189,10 +190,18 @@ final class Comparisons {
                         && (one.facts().date().isPresent() || shape.rules().areUndated(one, other)));
     }
 
-    private boolean hasDistinctLabels(Version version) throws IOException {
-        return join.repeated(side(version, RowSet.ALL, block -> shape.hashes(block, By.LABELS)), true)
-                .rows()
-                .isEmpty();
+    boolean areDistinct(Version version, Function<Block, RowHashes> hashes) throws IOException {
+        return join.repeated(side(version, RowSet.ALL, hashes), true).rows().isEmpty();
+    }
+
+    /** Whether two versions that may be of one time have an identity in common, however often. */
+    boolean shareLabels(Version one, Version other) throws IOException {
+        Function<Block, RowHashes> labels = block -> shape.hashes(block, By.LABELS);
+        return (shape.labelsIdentify() || shareTime(one, other))
+                && !join.pair(side(one, RowSet.ALL, labels), side(other, RowSet.ALL, labels), false)
+                        .mine()
+                        .rows()
+                        .isEmpty();
     }
 
     /** Two sales of a day may have the same price, so both versions must be exports of mostly the same rows. */

@@ -94,6 +94,12 @@ public final class RowShape {
         return partly(block, labels);
     }
 
+    /** The labels that are no dates. */
+    RowHashes texts(Block block) {
+        return partly(
+                block, labels.stream().filter(name -> !type(name).hasDate()).toList());
+    }
+
     boolean hasLabels() {
         return !labels.isEmpty();
     }

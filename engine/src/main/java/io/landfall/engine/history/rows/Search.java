@@ -1,6 +1,7 @@
 package io.landfall.engine.history.rows;
 
 import io.landfall.contract.internal.history.Version;
+import io.landfall.engine.history.Revision;
 import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
@@ -144,8 +145,18 @@ final class Search {
 
     private List<Shared> sharing(Version version, List<Version> others, By by) throws IOException {
         List<Shared> all = comparisons.of(version, others, by);
+        List<Shared> found = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            Version other = others.get(i);
+            if (!all.get(i).mine().isEmpty()
+                    || (by == By.LABELS
+                            && Revision.areMarked(version, other)
+                            && comparisons.shareLabels(version, other))) {
+                found.add(all.get(i));
+            }
+        }
         remarks.checkRead(version, others);
-        return all.stream().filter(shared -> !shared.mine().isEmpty()).toList();
+        return found;
     }
 
     private void sample(Version version, List<Version> others, By by) throws IOException {

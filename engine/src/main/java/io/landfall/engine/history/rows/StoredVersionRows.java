@@ -178,6 +178,11 @@ public final class StoredVersionRows implements VersionRows {
     }
 
     @Override
+    public boolean hasDistinctTexts(Version version) throws IOException {
+        return comparisons.areDistinct(version, shape::texts);
+    }
+
+    @Override
     public RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException {
         return comparisons.repeatedKeys(version, firstCounts);
     }
