@@ -31,9 +31,10 @@ public final class SummedHeaders {
     /** These begin an amount or a count, whatever follows. */
     private static final Pattern SURE = words("^(total price|(total )?number of|количество|кол-во)");
 
-    /** Ratios, means and running totals, whatever they are of. */
+    /** Ratios, means and running totals, whatever they are of. "1 USD" heads an exchange rate. */
     private static final Pattern RATIO = Pattern.compile(words(
                             "per|unit|rate|ratio|share|percent|pct|average|avg|mean|min|max|cumulative|running|ytd"
+                                    + "|^(1|100) ?(usd|eur|gbp|rub|kzt|uah)"
                                     + "|ставка|курс|доля|процент|коэффициент|средн\\w+|нарастающ\\w+|единиц[ыу]|(за|на) (1|100|ед|шт|кг|час)")
                     .pattern()
             + "|(?<!\\d ?)%|\\b(\\p{L}{2,3}|[лтг])[.³3]?/\\p{L}|\\p{Sc}/|№");

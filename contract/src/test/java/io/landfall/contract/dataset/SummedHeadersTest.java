@@ -38,6 +38,8 @@ class SummedHeadersTest {
                 "Расход, л/ч",
                 "Показания",
                 "Курс USD",
+                "1 EUR",
+                "100 KZT tenge",
                 "Год",
                 "unit_cost",
                 "Sales tax rate",

@@ -120,6 +120,7 @@ public final class HeaderChoice {
         }
         boolean fits = fit.good() > 0
                 && fit.good() >= 10 * fit.bad()
+                && (fit.bad() == 0 || !isAboveData || isBelowNames || hasBareValue(row))
                 && !UnitRows.matches(row, shape)
                 && !row.texts().get(0).endsWith(":")
                 && !(isBelowNames && describesColumns(row));
@@ -127,6 +128,12 @@ public final class HeaderChoice {
             return new Seen(Optional.empty(), fits, isComplete);
         }
         return new Seen(Optional.ofNullable(weakSign(at, fits, isBelowNames, isUnsettled)), fits, isComplete);
+    }
+
+    /** Names such as {@code 1 USD} and {@code 5 kg} read as numbers, but all have letters. */
+    private static boolean hasBareValue(Row row) {
+        return row.texts().stream()
+                .anyMatch(text -> !text.isEmpty() && text.chars().noneMatch(Character::isLetter));
     }
 
     /** Of a line above the data that has no plain names. */
