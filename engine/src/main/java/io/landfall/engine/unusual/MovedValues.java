@@ -38,11 +38,16 @@ final class MovedValues {
                 .findFirst()
                 .map(other -> new Finding(
                         Message.of("unusual.moved")
-                                .with("column", column.title())
-                                .with("other", other.title())
+                                .with("column", called(column, other))
+                                .with("other", called(other, column))
                                 .with("file", before.file().name()),
                         next -> hasLost(next.of(column), before.of(column))
                                 && hasLost(before.of(other), next.of(other))));
+    }
+
+    /** A file may have one header twice. */
+    private static String called(Column column, Column other) {
+        return column.title().equals(other.title()) ? column.name() : column.title();
     }
 
     /** Whether a column has none of the values that it has in another file. */

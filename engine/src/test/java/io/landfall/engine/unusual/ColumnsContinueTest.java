@@ -16,9 +16,13 @@ class ColumnsContinueTest {
             + " {name: pier, logicalType: string}, {name: amount, logicalType: integer}, {name: takings, logicalType: integer}";
     private static final String USUAL = "Gull,East,410,|Tern,West,520,";
 
-    private final SentFiles hires = new SentFiles(
-            Reading.contract(COLUMNS, "reading: ask", "series: additions", "overview: {time: day, sums: [amount]}"));
+    private SentFiles hires = hires(COLUMNS);
     private int month;
+
+    private static SentFiles hires(String columns) {
+        return new SentFiles(Reading.contract(
+                columns, "reading: ask", "series: additions", "overview: {time: day, sums: [amount]}"));
+    }
 
     private Optional<Check> send(int count, String values) {
         String name = "2025-0" + ++month;
@@ -61,6 +65,18 @@ class ColumnsContinueTest {
 
         assertThat(check.state()).isEqualTo(Check.State.FAILS);
         assertThat(check.detail().english()).contains(detail);
+    }
+
+    @Test
+    void distinguishesColumnsWithOneTitleByTheirNames() {
+        hires = hires(COLUMNS.replace("string}", "string, businessName: Place}"));
+        send(20, USUAL);
+
+        assertThat(send(20, "East,Gull,410,|West,Tern,520,")
+                        .orElseThrow()
+                        .detail()
+                        .english())
+                .contains("'pier' has the values that 'boat' had");
     }
 
     @Test
