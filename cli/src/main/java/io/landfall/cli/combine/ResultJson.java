@@ -38,6 +38,11 @@ final class ResultJson {
         put(json.putArray("leftOut"), remarks.leftOut);
         ArrayNode notes = json.putArray("notes");
         remarks.notes.forEach((file, texts) -> texts.forEach(text -> notes.add(file + ": " + text)));
+        for (Table table : result.tables()) {
+            new Sentences(table)
+                    .withoutTotal()
+                    .ifPresent(text -> notes.add(table.contract().dataset() + ": " + text));
+        }
         ArrayNode checks = json.putArray("checks");
         remarks.checks.forEach((file, list) -> checks.addObject()
                 .put("file", file)

@@ -1,6 +1,7 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesWords;
 import io.landfall.contract.internal.total.TotalRules;
@@ -81,6 +82,14 @@ record Sentences(Table table) {
                 .findFirst()
                 .map(key -> "A row is identified by " + titles(key) + ".")
                 .orElse("There is no key that identifies a row.");
+    }
+
+    /** Present if the table has numbers, and no total. */
+    Optional<String> withoutTotal() {
+        return Optional.of("No column is added up. To choose one, use --sum, or overview.sums in a contract.")
+                .filter(any -> table.figures().isEmpty()
+                        && contract().overview().sums().isEmpty()
+                        && !OverviewColumns.numbers(contract().columns()).isEmpty());
     }
 
     /** The summed columns with their totals. The lines of a form have none in common. */

@@ -113,6 +113,7 @@ final class Summary {
         terminal.say(terminal.strong(Terminal.plain(table.contract().title())) + ": " + sentences.size());
         sentences.relation().ifPresent(terminal::say);
         sentences.senders().map(Terminal::plain).ifPresent(terminal::say);
+        sentences.withoutTotal().ifPresent(terminal::say);
         rules.zoneOfRows().ifPresent(zone -> terminal.say(ZoneNames.beside(zone).english()));
         terminal.say("");
         PeriodTotals.of(table, MAX_FIGURES).forEach(this::printAligned);

@@ -37,6 +37,7 @@ final class TotalsSheet {
         Sentences sentences = new Sentences(table);
         add(Line.Style.BOLD, table.contract().title() + ": " + sentences.size());
         sentences.understood().forEach(sentence -> add(Line.Style.PLAIN, sentence));
+        sentences.withoutTotal().ifPresent(sentence -> add(Line.Style.PLAIN, sentence));
         rules.zoneOfRows()
                 .ifPresent(zone -> add(Line.Style.PLAIN, ZoneNames.beside(zone).english()));
         PeriodTotals.of(table, Integer.MAX_VALUE).forEach(this::add);

@@ -92,6 +92,36 @@ class StatedTest {
     }
 
     @Test
+    void namesTheOptionIfNoColumnIsAddedUp() throws IOException {
+        file("catch 2026-05.csv", "Day,Boat,Draught,Heel\n2026-05-04,Tern,12,3\n2026-05-19,Skua,7,9\n");
+        file("catch 2026-06.csv", "Day,Boat,Draught,Heel\n2026-06-02,Gull,9,1\n2026-06-23,Auk,21,4\n");
+
+        assertThat(combine(0, "--out all.parquet")).contains("No column is added up", "--sum");
+        assertThat(json(0, "--out all.parquet").get("notes").toString()).contains("--sum");
+        assertThat(combine(0, "--out all.parquet --sum Heel")).doesNotContain("--sum");
+    }
+
+    @Test
+    void findsAHeaderWhoseNamesAreQuantities() throws IOException {
+        for (int month = 5; month <= 6; month++) {
+            StringBuilder text = new StringBuilder("Day");
+            for (int size = 1; size <= 12; size++) {
+                text.append(',').append(size * size).append(month == 5 ? "kg" : " kg");
+            }
+            text.append("\n,ant,bee,cod,dab,eel,fox,gnu,hen,ibis,jay,koi,lark\n");
+            for (int day = 10; day < 20; day++) {
+                text.append("2026-0" + month + "-" + day + ("," + day * month + ".25").repeat(12) + "\n");
+            }
+            file("catch 2026-0" + month + ".csv", text.toString());
+        }
+
+        JsonNode result = json(0, "--yes --out all.parquet");
+
+        assertThat(result.get("rows").asInt()).isEqualTo(20);
+        assertThat(result.at("/columns/0/header").asText()).isEqualTo("Day");
+    }
+
+    @Test
     void aDraftSaysThatItsSeriesIsAssumedAndSucceeds() throws IOException {
         String rows = "2026-07-01,Tern,%d\n2026-07-02,Skua,%d\n2026-07-03,Gull,%d\n2026-07-04,Auk,%d\n";
         file("scale 1.csv", "Day,Boat,Amount\n" + rows.formatted(310, 95, 120, 44));
