@@ -10,7 +10,7 @@ public final class SummedHeaders {
             words(
                     "total|amount|sum|revenue|sales|turnover|сумма|выручка|итого|всего|оборот|продажи|\\w*betrag|summe|umsatz"),
             words(
-                    "costs?|expenses?|income|profit|paid|payments?|стоимость|затраты|расходы|доходы?|прибыль|начислено|оплачено|оплата|kosten"),
+                    "costs?|expenses?|spend(ing)?|income|profit|paid|payments?|стоимость|затраты|расходы|доходы?|прибыль|начислено|оплачено|оплата|kosten"),
             words(
                     "tax|vat|fees?|debit|credit|salary|wages|budget|налог|ндс|дебет|кредит|зарплата|премия|бюджет|себестоимость|приход|расход"
                             + "|руб|rub|usd|eur|gbp|kzt|uah"),

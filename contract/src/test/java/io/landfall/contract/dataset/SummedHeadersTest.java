@@ -17,6 +17,8 @@ class SummedHeadersTest {
                 "Сумма з/п",
                 "TotalPrice",
                 "net_amount",
+                "Ad spend",
+                "Spending",
                 "Number of calls",
                 "Rechnungsbetrag",
                 "Hours"
