@@ -360,7 +360,19 @@ final class Repetitions {
                 .stream()
                 .max(Comparator.comparing(rules::day).thenComparing(Version::id));
         return third.isEmpty()
-                || isMost(rows.compare(version, third.get(), By.VALUES).equal(), version, third.get());
+                || isMost(rows.compare(version, third.get(), By.VALUES).equal(), version, third.get())
+                || haveOneTotal(version, third.get());
+    }
+
+    /** Where a column was added, no row is equal, but the total is. */
+    private boolean haveOneTotal(Version version, Version other) throws IOException {
+        Optional<?> total = firstTotal(version);
+        return total.isPresent() && total.equals(firstTotal(other));
+    }
+
+    private Optional<?> firstTotal(Version version) throws IOException {
+        return rows.effect(List.of(), List.of(new VersionRows.Selection(version, RowSet.ALL))).totals().stream()
+                .findFirst();
     }
 
     /** Whether a version has most rows of another, and all of its time. */

@@ -54,6 +54,16 @@ class SimilarMonthsTest {
     }
 
     @Test
+    void recommendsAnEqualMonthIfAnEarlierOneOnlyLacksAColumn(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "item,shop,amount", BY_NAME);
+        data.put("2026-01-31.csv", "saw,,7", "drill,,8", "file,,9");
+        data.put("2026-02-28.csv", "saw,mill,7", "drill,mill,8", "file,mill,9");
+
+        assertThat(data.advice(data.put("2026-03-31.csv", "saw,mill,7", "drill,mill,8", "file,mill,9")))
+                .isEqualTo(Answer.ADD);
+    }
+
+    @Test
     void recommendsAnEqualListForTheNextMonthButNotForTheNextDay(@TempDir Path root) throws Exception {
         SmallDataset data = new SmallDataset(root, "item,amount", BY_NAME);
         data.put("2026-01-31.csv", costs(30));
