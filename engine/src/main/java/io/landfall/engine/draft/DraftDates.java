@@ -19,14 +19,14 @@ final class DraftDates {
     private DraftDates() {}
 
     /**
-     * The place that dates most files, with at least two different days. One file, or a quarter of them, may have no date there: each of
+     * The place that dates most files, with at least two different days. A third of them, rounded up, may have no date there: each of
      * them takes it from another place, or asks.
      */
     static Optional<DateSource> place(List<SeenFile> files) {
         boolean hasSheets =
                 files.stream().allMatch(file -> file.sample().tables().size() > 1);
         Optional<DateSource> best = Optional.empty();
-        int most = files.size() - Math.max(1, files.size() / 4) - 1;
+        int most = files.size() - (files.size() + 2) / 3 - 1;
         for (DateSource place : Stream.concat(
                         Stream.of(DateSource.SHEET).filter(any -> hasSheets),
                         Stream.of(DateSource.FILE, DateSource.FOLDER, DateSource.TITLE, DateSource.SHEET))

@@ -62,6 +62,16 @@ class DraftSeriesTest {
     }
 
     @Test
+    void findsSnapshotsBesideAFileWithoutADateAndItsCopy() throws IOException {
+        assertThat(series(
+                        items("stock 2025-07-14.csv", "Item,Quantity", "", 20),
+                        items("stock 2025-07-15.csv", "Item,Quantity", "", 12),
+                        items("stock latest.csv", "Item,Quantity", "", 15),
+                        items("stock latest v2.csv", "Item,Quantity", "", 16)))
+                .isEqualTo("SNAPSHOTS FILE file_date");
+    }
+
+    @Test
     void addsUpSteadyAmountsUnderTheDatesOfTheirFolders() throws IOException {
         assertThat(series(
                         items("2025/06/rent.csv", "Stall,Amount", "", 20),
