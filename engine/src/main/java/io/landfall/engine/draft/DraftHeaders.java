@@ -15,6 +15,8 @@ import io.landfall.engine.layout.header.UnnamedField;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.question.DraftQuestions;
+import io.landfall.engine.value.Vocabulary;
+import io.landfall.engine.value.Vocabulary.Meaning;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,8 +49,17 @@ final class DraftHeaders {
 
     private final List<HeaderHistory.File> heads = new ArrayList<>();
 
+    private final Set<String> summed = new HashSet<>();
+
     /** The keys of the columns that a person has decided. No two of them are joined. */
     private final Set<String> decided = new HashSet<>();
+
+    /** What is recommended for headers that may be those of one column. */
+    private enum Advice {
+        JOIN,
+        APART,
+        NONE
+    }
 
     DraftHeaders(List<FileSample> files, Questions questions) {
         files.forEach(file -> tables.addAll(file.tables()));
@@ -68,24 +79,27 @@ final class DraftHeaders {
                             .map(table -> new HeaderHistory.File(
                                     file.name(), file.dateOfPath(), withSums(table, questions.stated()))))
                     .forEach(heads::add);
+            heads.forEach(head ->
+                    head.fields().stream().filter(Field::isSummed).forEach(field -> summed.add(field.header())));
             joinAsDecided(questions.matches());
-            Map<Boolean, List<Match>> doubtful = new TreeMap<>();
+            Map<Advice, List<Match>> doubtful = new TreeMap<>();
             boolean areRuns = FoundRun.among(files).isPresent();
             for (Match match : HeaderHistory.of(heads).matches()) {
                 if (areRuns && !match.mayBeOneChannel()) {
                     continue;
                 }
                 boolean isGuess = match.reason() == Reason.GUESS;
-                boolean isApart = mayBeTwoMeasures(match) || (isGuess && !endsTotal(match));
+                boolean isApart = mayBeTwoMeasures(match) || (isGuess && !isTotal(match.earlier()));
                 if (match.reason() == Reason.EVIDENT
                         || (match.reason() == Reason.NAME && !match.rivals().isEmpty())
                         || (isGuess && !isApart)) {
                     join(match, questions);
                 } else if (!areDecided(keyOf(match.earlier()), keyOf(match.later()))) {
-                    doubtful.computeIfAbsent(isApart, any -> new ArrayList<>()).add(match);
+                    doubtful.computeIfAbsent(isApart ? adviceIfUnlike(match) : Advice.JOIN, any -> new ArrayList<>())
+                            .add(match);
                 }
             }
-            doubtful.forEach((apart, matches) -> joinIfConfirmed(matches, apart, questions));
+            doubtful.forEach((advice, matches) -> joinIfConfirmed(matches, advice, questions));
         }
         tables.forEach(table -> table.columns()
                 .forEach(column -> headers.computeIfAbsent(keyOf(column), any -> new LinkedHashMap<>())
@@ -178,14 +192,14 @@ final class DraftHeaders {
                         .toList());
     }
 
-    private static List<Field> withSums(FileSample.Table table, Stated stated) {
+    static List<Field> withSums(FileSample.Table table, Stated stated) {
         List<ColumnProfile> sums = likelySums(DraftColumns.ofKind(table.columns(), CellKind.NUMBER), stated);
         return table.columns().stream()
                 .map(column -> field(table, column).summed(sums.contains(column)))
                 .toList();
     }
 
-    /** The numbers that will be added up, as far as headers and units show it. */
+    /** The numbers that will be added up, as far as headers and units show it; or else the stocks and prices. */
     private static List<ColumnProfile> likelySums(List<ColumnProfile> numbers, Stated stated) {
         if (stated.sums().isPresent()) {
             List<String> keys = stated.sums().get().stream().map(HeaderKey::of).toList();
@@ -199,19 +213,29 @@ final class DraftHeaders {
         return !named.isEmpty()
                 ? named
                 : numbers.stream()
-                        .filter(column -> SummedColumns.isAdditive(DraftColumns.unit(column, false))
-                                && !SummedHeaders.isNeverSummed(column.header))
+                        .filter(column -> Vocabulary.occursIn(Meaning.LEVEL, column.header)
+                                || (SummedColumns.isAdditive(DraftColumns.unit(column, false))
+                                        && !SummedHeaders.isNeverSummed(column.header)))
                         .toList();
     }
 
-    /** Whether the earlier header is the first sum of its file, with money before quantities. */
-    private boolean endsTotal(Match match) {
-        List<Field> fields = heads.get(match.earlier().files().get(0)).fields();
+    /** Senders may have their own words for the total, and a wrong answer either way falsifies it. Only opposites are clear. */
+    private Advice adviceIfUnlike(Match match) {
+        List<String> both = List.of(match.earlier().header(), match.later().header());
+        boolean areOpposite = Stream.of(List.of(Meaning.INCOME, Meaning.EXPENSE), List.of(Meaning.PLAN, Meaning.ACTUAL))
+                .anyMatch(sides -> sides.stream()
+                        .allMatch(side -> both.stream().anyMatch(header -> Vocabulary.occursIn(side, header))));
+        return !areOpposite && (isTotal(match.earlier()) || isTotal(match.later())) ? Advice.NONE : Advice.APART;
+    }
+
+    /** Whether a header is the first sum of its file, with money before quantities. */
+    private boolean isTotal(Spelling header) {
+        List<Field> fields = heads.get(header.files().get(0)).fields();
         return fields.stream()
                 .filter(Field::isSummed)
                 .min(Comparator.comparing(
                         field -> SummedHeaders.isQuantity(field.header()) || DraftTotals.countsEvents(field.header())))
-                .equals(Optional.of(fields.get(match.earlier().field())));
+                .equals(Optional.of(fields.get(header.field())));
     }
 
     /** Revenue and cost look alike, too. Numbers are likely renamed only if all files with one header precede those with the other. */
@@ -245,17 +269,21 @@ final class DraftHeaders {
         return decided.contains(one) && decided.contains(other);
     }
 
-    private void joinIfConfirmed(List<Match> matches, boolean areLikelyApart, Questions questions) {
+    private void joinIfConfirmed(List<Match> matches, Advice advice, Questions questions) {
         List<Message> pairs = matches.stream()
                 .limit(MAX_NAMED)
                 .map(match -> Message.of("draft.renamed.pair")
                         .with("earlier", Decisions.shown(match.earlier().header()))
                         .with("later", Decisions.shown(match.later().header())))
                 .toList();
-        String answer = questions.settle(DraftQuestions.renamed(matches.size(), pairs, areLikelyApart));
+        Question question = DraftQuestions.renamed(matches.size(), pairs, advice != Advice.JOIN);
+        String answer = questions
+                .choose(advice == Advice.NONE ? question.withoutRecommendation() : question)
+                .orElse(question.likeliest())
+                .value();
         for (Match match : matches) {
             if (answer.equals(ColumnChoices.EACH_ALONE)) {
-                joinIfConfirmed(List.of(match), areLikelyApart, questions);
+                joinIfConfirmed(List.of(match), advice, questions);
             } else if (answer.equals(DraftQuestions.YES) && canJoin(keyOf(match.earlier()), keyOf(match.later()))) {
                 merge(keyOf(match.earlier()), keyOf(match.later()));
             }
@@ -311,11 +339,12 @@ final class DraftHeaders {
         return Objects.requireNonNull(keys.get(field));
     }
 
-    /** Gives a column the header that most files have, the first of equals, and the others as aliases. */
+    /** Gives a column the header that most files have, the first of equals, and the others as aliases. One that shows a sum comes first. */
     void name(String key, ColumnProfile column) {
         Map<String, Integer> counts = Objects.requireNonNull(headers.get(key));
-        column.header =
-                Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+        column.header = Collections.max(
+                counts.keySet(),
+                Comparator.<String, Boolean>comparing(summed::contains).thenComparing(counts::get));
         counts.keySet().stream()
                 .map(HeaderKey::tidy)
                 .filter(header -> !header.isEmpty() && !header.equals(HeaderKey.tidy(column.header)))

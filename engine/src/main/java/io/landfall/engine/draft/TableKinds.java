@@ -1,5 +1,8 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.dataset.SummedHeaders;
+import io.landfall.engine.layout.header.HeaderHistory;
+import io.landfall.engine.layout.header.HeaderHistory.Field;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
@@ -23,6 +26,7 @@ import java.util.stream.Stream;
  */
 final class TableKinds {
     private static final String PERIOD = " period";
+    private static final int MAX_RENAMED = 3;
 
     private TableKinds() {}
 
@@ -31,6 +35,8 @@ final class TableKinds {
         final Set<String> headers;
         final List<FileSample> files = new ArrayList<>();
         final Set<String> series = new HashSet<>();
+        final Set<Set<String>> paths = new HashSet<>();
+        final Set<String> names = new HashSet<>();
         final TreeSet<LocalDate> dates = new TreeSet<>();
 
         Layout(Set<String> headers) {
@@ -39,7 +45,10 @@ final class TableKinds {
 
         void add(FileSample file) {
             files.add(file);
-            series.add(file.series());
+            if (series.add(file.series())) {
+                paths.add(words(file.series().replaceFirst("\\.[^./]*$", "")));
+                names.addAll(words(FileKind.stem(file.series())));
+            }
             file.dateOfPath().ifPresent(dates::add);
         }
 
@@ -53,10 +62,42 @@ final class TableKinds {
             if (!Collections.disjoint(series, other.series)) {
                 return 3 * common >= fewer || (follows && common > 0);
             }
-            return (follows && common > 2)
-                    ? 2 * common >= fewer
-                    : areAlike(common, headers.size(), other.headers.size());
+            return ((follows && common > 2)
+                            ? 2 * common >= fewer
+                            : areAlike(common, headers.size(), other.headers.size()))
+                    || (fewer > 1 && fewer - common <= MAX_RENAMED && isRenamed(other, fewer));
         }
+
+        /** Under related names, renamed columns count as common. "Shop stock" and "Shop prices" are not related. */
+        private boolean isRenamed(Layout other, int fewer) {
+            if (Collections.disjoint(names, other.names)) {
+                return false;
+            }
+            long common = HeaderHistory.continued(fields(), other.fields()).stream()
+                    .filter(field -> field >= 0)
+                    .count();
+            return Collections.disjoint(paths, other.paths)
+                    ? areAlike(common, headers.size(), other.headers.size())
+                            && !namesOwnMeasure(other)
+                            && !other.namesOwnMeasure(this)
+                    : 2 * common > fewer;
+        }
+
+        private boolean namesOwnMeasure(Layout other) {
+            return names.stream()
+                    .filter(word -> !other.names.contains(word))
+                    .anyMatch(word -> SummedHeaders.isSummed(word) || Vocabulary.occursIn(Meaning.LEVEL, word));
+        }
+
+        private List<Field> fields() {
+            return DraftHeaders.withSums(files.get(0).tables().get(0), Stated.NOTHING);
+        }
+    }
+
+    private static Set<String> words(String name) {
+        return Stream.of(Vocabulary.wordsOf(name).split("\\P{L}+", -1))
+                .filter(word -> word.length() > 2)
+                .collect(Collectors.toSet());
     }
 
     /** Whether two tables are of one kind by their headers alone. */

@@ -89,6 +89,31 @@ class DraftHeadersTest {
         assertThat(asked).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Amount,Net,true", "On hand,Held,true", "Debit,Credit,true", "Revenue,Cost,false", "Depth,Width,false"})
+    void leavesItToAPersonWhetherSendersHaveTwoWordsForTheTotal(String one, String other, boolean isOpen)
+            throws IOException {
+        for (String header : List.of(one, other)) {
+            String rows =
+                    "\n2025-01-20,Gull,East,41" + files.size() + "\n2025-01-21,Tern,West,52" + files.size() + "\n";
+            files.add(Reading.file(
+                    "hires " + "ab".charAt(files.size()) + " 2025-01.csv",
+                    Reading.utf8("Day,Boat,Pier," + header + rows)));
+        }
+
+        assertThat(draft().columns()).extracting(Column::source).contains(one, other);
+        assertThat(asked).extracting(Question::recommendsNone).containsExactly(isOpen);
+    }
+
+    @Test
+    void namesAColumnByTheHeaderThatShowsItsSum() throws IOException {
+        add("Boat,Pier,Amount,Crew", "Gull,East,410,2", "Tern,West,520,3");
+        add("Boat,Pier,Takings,Crew", "Gull,East,430,2", "Tern,West,560,3");
+        add("Boat,Pier,Takings,Crew", "Gull,East,450,2", "Tern,West,510,3");
+
+        assertThat(draft().overview().sums()).containsExactly("amount");
+    }
+
     @Test
     void keepsAmountsInTwoCurrenciesApart() throws IOException {
         add("Boat,Pier,Amount EUR", "Gull,East,410", "Tern,West,520");

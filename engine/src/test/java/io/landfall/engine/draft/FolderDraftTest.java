@@ -93,6 +93,16 @@ class FolderDraftTest {
                 .containsExactly("prodazhi-sold 3", "prodazhi-bought 2");
     }
 
+    @ParameterizedTest
+    @CsvSource({"barn (1), barn (2), 1", "barn north, barn south, 1", "barn stock, barn sales, 2", "barn, mill, 2"})
+    void countsRenamedColumnsAsCommonUnderRelatedNames(String one, String other, int kinds) throws IOException {
+        FolderDraft folder = draft(
+                file(one + ".csv", "Item,Unit,Quantity\nOats,bag,410\nRye,box,520\n"),
+                file(other + ".csv", "Grain,Unit,Held\nOats,bag,430\nRye,box,560\n"));
+
+        assertThat(folder.proposals()).hasSize(kinds);
+    }
+
     @Test
     void givesARenamedColumnItsMostFrequentHeaderAndTheOthersAsAliases() throws IOException {
         DatasetContract contract = contract(
