@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -94,10 +95,20 @@ final class SummedColumns {
 
     /**
      * Gives a total to a table of dated rows in which no header names one: the numbers with a currency or an additive unit, or else
-     * the only ones that vary as amounts do.
+     * the only ones that vary as amounts do. Beside quantities, it adds the only decimals that are new from row to row.
      */
     String completed(String yaml) {
-        if (!DraftTotals.sums(numbers).equals(balances) || numbers.isEmpty() || numbers.size() > MAX_NUMBERS) {
+        List<String> named = DraftTotals.sums(numbers).stream()
+                .filter(name -> !balances.contains(name))
+                .toList();
+        List<ColumnDraft> others = numbers.stream()
+                .filter(column -> !named.contains(column.name()))
+                .toList();
+        if (others.isEmpty()
+                || numbers.size() > MAX_NUMBERS
+                || numbers.stream()
+                        .anyMatch(column ->
+                                named.contains(column.name()) && !SummedHeaders.isQuantity(column.header()))) {
             return yaml;
         }
         DatasetContract contract = ContractDraft.read(yaml);
@@ -105,7 +116,15 @@ final class SummedColumns {
         if (stated(contract).isPresent() || rules.time().isEmpty() || rules.isSnapshots()) {
             return yaml;
         }
-        List<ColumnDraft> possible = numbers.stream().filter(this::mayBeAmount).toList();
+        List<ColumnDraft> possible = others.stream().filter(this::mayBeAmount).toList();
+        if (!named.isEmpty()) {
+            return possible.size() == 1 && variesFreely(possible.get(0)) && isAlwaysNew(possible.get(0))
+                    ? withSums(
+                            yaml,
+                            Stream.concat(Stream.of(possible.get(0).name()), named.stream())
+                                    .toList())
+                    : yaml;
+        }
         List<ColumnDraft> sums =
                 possible.stream().filter(column -> isAdditive(column.unit())).toList();
         if (sums.isEmpty() && possible.size() == 1 && variesFreely(possible.get(0))) {
@@ -136,6 +155,18 @@ final class SummedColumns {
                 && (isAdditive(column.unit()) || !(hasOneWidth || DraftChannels.isPhysical(profile)))
                 && !isBalance(column)
                 && !onlyRises(column.name());
+    }
+
+    /** Prices come again, within a file or in the next one. */
+    private boolean isAlwaysNew(ColumnDraft column) {
+        double[] first = values(tables.get(0), column.name());
+        long all = tables.stream()
+                .flatMapToDouble(table -> DoubleStream.of(values(table, column.name())))
+                .distinct()
+                .count();
+        return column.type().logicalType().equals("number")
+                && 10 * DoubleStream.of(first).distinct().count() >= 9L * first.length
+                && 2 * all > 3L * first.length;
     }
 
     /** As a meter's readings and line numbers do. */

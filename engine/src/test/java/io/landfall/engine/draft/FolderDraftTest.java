@@ -103,6 +103,22 @@ class FolderDraftTest {
         assertThat(folder.proposals()).hasSize(kinds);
     }
 
+    @ParameterizedTest
+    @CsvSource({"7, true", "0, false"})
+    void addsUpUnknownDecimalsBesideAQuantityUnlessTheyRecur(int shift, boolean isSummed) throws IOException {
+        SourceFile[] months = IntStream.of(1, 2)
+                .mapToObj(month -> file(
+                        "hires " + month + ".csv",
+                        "Day,Boat,Quantity,Charged",
+                        10,
+                        25,
+                        day -> "2025-0" + month + "-" + day + ",Gull," + (1 + day % 3) + ","
+                                + (day * day * day * 37 % 997 + shift * month) + ".25"))
+                .toArray(SourceFile[]::new);
+
+        assertThat(contract(months).overview().sums().contains("charged")).isEqualTo(isSummed);
+    }
+
     @Test
     void givesARenamedColumnItsMostFrequentHeaderAndTheOthersAsAliases() throws IOException {
         DatasetContract contract = contract(
