@@ -132,8 +132,13 @@ final class Identities {
             return true;
         }
         long possible = pairs > 1 ? possiblePairs(version, other) : Long.MAX_VALUE;
+        // Two accounts may number the rows of a month alike.
+        boolean areSideBySide = !periods(version).isEmpty()
+                && periods(version).equals(periods(other))
+                && !haveOneSource(version, other);
         return pairs >= possible
-                || (pairs >= MIN_PAIRS && (2 * pairs > possible || (namesEachRow(version) && namesEachRow(other))));
+                || (pairs >= MIN_PAIRS
+                        && (2 * pairs > possible || (!areSideBySide && namesEachRow(version) && namesEachRow(other))));
     }
 
     /** Goods recur from day to day, and orders don't. */

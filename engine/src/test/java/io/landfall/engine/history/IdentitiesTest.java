@@ -168,7 +168,7 @@ class IdentitiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"b.csv, 3", "a corrected.csv, 1"})
+    @CsvSource({"b.csv, 3", "a corrected.csv, 1", "a Korrekturen.csv, 1"})
     void aFewRevisedRowsAmongNewOnesAskIfTextsOrNamesShowThem(String name, int revised) throws Exception {
         SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
         data.put("a.csv", orders(1, 12, 0));
@@ -178,6 +178,15 @@ class IdentitiesTest {
         assertThat(data.doubt(next).recommendation()).isEmpty();
         data.answer(next, Answer.UPDATE);
         assertThat(data.counting()).hasSize(24);
+    }
+
+    @Test
+    void aFewEqualNumbersInTwoSourcesOfOnePeriodAreChance() throws Exception {
+        SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
+        data.put("card 2026-09.csv", orders(1, 12, 0));
+        data.put("cash 2026-09.csv", join(orders(1, 3, 3), rows(4, 12, n -> day(n) + ",return " + n + ",5")));
+
+        assertThat(data.state.doubted()).isEmpty();
     }
 
     @ParameterizedTest
