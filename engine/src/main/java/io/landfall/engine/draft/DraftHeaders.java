@@ -199,7 +199,7 @@ final class DraftHeaders {
                 .toList();
     }
 
-    /** The numbers that will be added up, as far as headers and units show it; or else the stocks and prices. */
+    /** The numbers that will be added up, as far as headers and units show it; or else stocks, prices, or the only numbers. */
     private static List<ColumnProfile> likelySums(List<ColumnProfile> numbers, Stated stated) {
         if (stated.sums().isPresent()) {
             List<String> keys = stated.sums().get().stream().map(HeaderKey::of).toList();
@@ -214,7 +214,10 @@ final class DraftHeaders {
                 ? named
                 : numbers.stream()
                         .filter(column -> Vocabulary.occursIn(Meaning.LEVEL, column.header)
-                                || (SummedColumns.isAdditive(DraftColumns.unit(column, false))
+                                || ((SummedColumns.isAdditive(DraftColumns.unit(column, false))
+                                                || (numbers.size() == 1
+                                                        && !DraftChannels.isPhysical(column)
+                                                        && !Vocabulary.occursIn(Meaning.MEASURED, column.header)))
                                         && !SummedHeaders.isNeverSummed(column.header)))
                         .toList();
     }

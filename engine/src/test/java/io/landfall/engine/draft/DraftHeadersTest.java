@@ -90,7 +90,14 @@ class DraftHeadersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Amount,Net,true", "On hand,Held,true", "Debit,Credit,true", "Revenue,Cost,false", "Depth,Width,false"})
+    @CsvSource({
+        "Amount,Net,true",
+        "On hand,Held,true",
+        "Debit,Credit,true",
+        "Revenue,Cost,false",
+        "Billed,Net,true",
+        "Temperature,Humidity,false"
+    })
     void leavesItToAPersonWhetherSendersHaveTwoWordsForTheTotal(String one, String other, boolean isOpen)
             throws IOException {
         for (String header : List.of(one, other)) {
