@@ -21,7 +21,6 @@ class GeneratedFoldersTest {
     private Path root;
 
     @Test
-    @Tag("long")
     void combinesASampleRight() throws IOException {
         assertGoals(measure(1, 15));
     }
