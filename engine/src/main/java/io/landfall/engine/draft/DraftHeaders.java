@@ -199,7 +199,7 @@ final class DraftHeaders {
                 .toList();
     }
 
-    /** The numbers that will be added up, as far as headers and units show it; or else stocks, prices, or the only numbers. */
+    /** The numbers that will be added up, as far as headers and units show it; or else stocks, prices, or the only numbers or decimals. */
     private static List<ColumnProfile> likelySums(List<ColumnProfile> numbers, Stated stated) {
         if (stated.sums().isPresent()) {
             List<String> keys = stated.sums().get().stream().map(HeaderKey::of).toList();
@@ -210,12 +210,16 @@ final class DraftHeaders {
         List<ColumnProfile> named = numbers.stream()
                 .filter(column -> SummedHeaders.isSummed(column.header) || DraftTotals.countsEvents(column.header))
                 .toList();
+        List<ColumnProfile> figures = numbers.stream()
+                .filter(column -> numbers.size() == 1
+                        || column.count(ColumnProfile.Sign.DIGITS) < column.count(ColumnProfile.Sign.NUMBER))
+                .toList();
         return !named.isEmpty()
                 ? named
                 : numbers.stream()
                         .filter(column -> Vocabulary.occursIn(Meaning.LEVEL, column.header)
                                 || ((SummedColumns.isAdditive(DraftColumns.unit(column, false))
-                                                || (numbers.size() == 1
+                                                || (figures.equals(List.of(column))
                                                         && !DraftChannels.isPhysical(column)
                                                         && !Vocabulary.occursIn(Meaning.MEASURED, column.header)))
                                         && !SummedHeaders.isNeverSummed(column.header)))

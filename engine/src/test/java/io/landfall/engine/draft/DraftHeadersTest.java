@@ -113,6 +113,15 @@ class DraftHeadersTest {
     }
 
     @Test
+    void followsTheOnlyDecimalsToAnotherUnknownHeader() throws IOException {
+        add("Boat,Slip,Billed", "Gull,17,41.50", "Tern,18,52.25");
+        add("Boat,Slip,Takings", "Gull,19,230.75", "Tern,20,360.50");
+
+        assertThat(draft().columns()).hasSize(4);
+        assertThat(asked).hasSize(1);
+    }
+
+    @Test
     void namesAColumnByTheHeaderThatShowsItsSum() throws IOException {
         add("Boat,Pier,Amount,Crew", "Gull,East,410,2", "Tern,West,520,3");
         add("Boat,Pier,Takings,Crew", "Gull,East,430,2", "Tern,West,560,3");
