@@ -27,6 +27,9 @@ final class SnapshotSigns {
     /** So many items don't recur by chance. */
     private static final double SURE_ITEMS = 6;
 
+    /** The figures of so many rows don't all grow by chance. */
+    private static final int SURE_GROWTH = 20;
+
     private static final Pattern VALUE = Pattern.compile("(?iu)values?|значение|wert");
 
     private final DatasetContract contract;
@@ -41,6 +44,8 @@ final class SnapshotSigns {
     private double steady;
     private int rows;
     private int unchanged;
+    private boolean onlyGrow = true;
+    private long grown;
 
     /**
      * For one call of {@link #score}.
@@ -92,7 +97,8 @@ final class SnapshotSigns {
         boolean hasWord = hasWord(later);
         boolean staysByNature = sums.isEmpty() || (days <= MAX_DAILY_GAP && !rowsHaveOwnDates);
         boolean isWordless = !hasWord && !rowsHaveOwnDates && isWordless(later);
-        if (!hasWord && !isWordless && !staysByNature) {
+        onlyGrow &= !rowsHaveOwnDates && !sums.isEmpty();
+        if (!hasWord && !isWordless && !staysByNature && !onlyGrow) {
             return; // the same items alone can't lead
         }
         int[] partners = items(earlier, later);
@@ -100,6 +106,9 @@ final class SnapshotSigns {
         double share = paired / (double) Math.max(1, Math.max(earlier.size(), later.size()));
         double same = Math.max(0, Math.min(1, 4 * share - 1));
         items += same;
+        if (onlyGrow) {
+            addGrowth(earlier, later, partners);
+        }
         words += hasWord ? same : 0;
         names += hasWord && isOnlyCalledSo(later) ? same * Math.min(1, paired / SURE_ITEMS) : 0;
         wordless += isWordless ? same : 0;
@@ -109,6 +118,20 @@ final class SnapshotSigns {
             steady += same * (isUnchanged ? 1 : Math.max(0, 2 * FilePair.nearness(earlier, later, partners) - 1));
             unchanged += isUnchanged && same == 1 ? 1 : 0;
             rows += paired;
+        }
+    }
+
+    private void addGrowth(SeenFile earlier, SeenFile later, int[] partners) {
+        onlyGrow = earlier.figuresLike(later).contains(sums.get(0));
+        if (onlyGrow) {
+            double[] before = earlier.figures(sums.get(0));
+            double[] after = later.figures(sums.get(0));
+            long growing = FilePair.paired(partners)
+                    .filter(row -> after[partners[row]] > before[row])
+                    .count();
+            grown += growing;
+            onlyGrow = 2 * growing > earlier.size()
+                    && FilePair.paired(partners).noneMatch(row -> after[partners[row]] < before[row]);
         }
     }
 
@@ -172,11 +195,12 @@ final class SnapshotSigns {
         double count = Math.max(1, pairs);
         // The figures of events hardly stay all as they are. Once may be a copied file.
         double stay = unchanged > Math.max(1, count / 10) ? items : steady;
+        boolean mayRunOn = onlyGrow && pairs > 1 && grown >= SURE_GROWTH;
         return SeriesSign.SNAPSHOTS.times(1)
                 + SeriesSign.SAME_ITEMS.times(items / count)
                 + SeriesSign.LEVEL_WORD.times(words / count)
                 + SeriesSign.LEVEL_NAME.times(names / count)
-                + SeriesSign.NO_WORD.times(wordless / count)
+                + Math.max(SeriesSign.NO_WORD.times(wordless / count), SeriesSign.ONLY_GROWTH.when(mayRunOn))
                 + SeriesSign.STEADY_FIGURES.times(stay / count * Math.min(1, rows / SURE_ROWS));
     }
 }

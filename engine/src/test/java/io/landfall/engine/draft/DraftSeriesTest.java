@@ -272,6 +272,25 @@ class DraftSeriesTest {
                         .collect(Collectors.joining("\n", header + "\n", "\n"))));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void asksWhetherFiguresThatOnlyGrowAreRunningTotals(boolean onlyGrow) throws IOException {
+        List<SourceFile> files = IntStream.rangeClosed(1, 3)
+                .mapToObj(month -> list(
+                        "2025-0" + month + ".csv",
+                        "Hall,Amount",
+                        row -> "Hall " + row + "," + (onlyGrow || row % 3 > 0 ? month : 4 - month) * (100 + 7 * row)))
+                .toList();
+        List<Question> asked = new ArrayList<>();
+
+        FolderTables.read(files).kinds().get(0).draft("halls", "", question -> {
+            asked.add(question);
+            return question.recommended();
+        });
+
+        assertThat(asked).hasSize(onlyGrow ? 1 : 0).allMatch(Question::recommendsNone);
+    }
+
     @Test
     void findsARegisterWithOneTextThatAlwaysChanges() throws IOException {
         assertThat(series(
