@@ -255,7 +255,10 @@ final class DraftSeries {
                 && pairs.stream().allMatch(FilePair::isClear)) {
             return first; // a few odd files ask for themselves
         }
-        boolean isLikely = best - score(ranked.get(1)) >= SeriesSign.LIKELY;
+        boolean isLikely = best - score(ranked.get(1)) >= SeriesSign.LIKELY
+                && pairs.stream()
+                        .noneMatch(pair ->
+                                pair.isSplitByGuess(rivals.get(0).candidate.senders()));
         Optional<SeriesResult> additions = rivals.stream()
                 .filter(each -> each.candidate.kind() == Kind.ADDITIONS)
                 .findFirst();

@@ -149,6 +149,11 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
         return senders.of(earlier).equals(senders.of(later));
     }
 
+    /** Whether they are given to two senders although one may as well be a version of the other. */
+    boolean isSplitByGuess(DraftSenders senders) {
+        return name == SeriesSign.UNCLEAR_NAME && sameness > -SeriesSign.LIKELY && !isOfOneSender(senders);
+    }
+
     boolean isClear() {
         return Math.abs(sameness) >= SeriesSign.CLEAR;
     }

@@ -319,4 +319,22 @@ class SeriesChoiceTest implements Questions {
                 .isInstanceOf(InvalidEditException.class)
                 .hasMessageContaining("need a key or a column of dates");
     }
+
+    @Test
+    void recommendsNoSendersForASecondListOfOneMonth() throws IOException {
+        List<String> names = List.of("2025-05", "2025-06", "2025-06 b", "latest");
+        draft(each(
+                4,
+                n -> file(
+                        "sales " + names.get(n - 1) + ".csv",
+                        "Item,Amount",
+                        1,
+                        8,
+                        row -> "Item " + row + "," + amount(row, n))));
+
+        assertThat(asked)
+                .filteredOn(question -> question.text().english().contains("How do they relate"))
+                .singleElement()
+                .satisfies(question -> assertThat(question.recommended()).isEmpty());
+    }
 }
