@@ -4,6 +4,7 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
+import java.util.List;
 
 /**
  * One reason to doubt a version.
@@ -110,6 +111,12 @@ record Finding(
     /** With it, the whole question has no recommendation. */
     Finding withoutRecommendation() {
         return new Finding(topic, other, rows, weight, recommended, text, true, revises);
+    }
+
+    /** Also names a finding that speaks against its answer, and that no answer is about. */
+    Finding despite(Finding against) {
+        Message both = Message.all(List.of(against.text, text));
+        return new Finding(topic, other, rows, weight, recommended, both, true, revises);
     }
 
     /** About pairs of which only so many are equal. */

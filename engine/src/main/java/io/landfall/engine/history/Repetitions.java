@@ -89,7 +89,25 @@ final class Repetitions {
         }
         beyondUpdates(pending, version, isNews)
                 .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
-        return List.copyOf(found.values());
+        return aboutOriginal(version, List.copyOf(found.values()));
+    }
+
+    /** A corrected copy may equal another month. The answer that replaces its original must not end that month. */
+    private List<Finding> aboutOriginal(Version version, List<Finding> all) {
+        List<Finding> months = all.stream()
+                .filter(finding -> rules.areOfTwoDates(version, finding.other()))
+                .toList();
+        List<Finding> own =
+                all.stream().filter(finding -> !months.contains(finding)).toList();
+        return own.stream().anyMatch(finding -> identities.corrects(version, finding.other(), finding.rows()))
+                ? own.stream()
+                        .map(finding -> months.stream()
+                                .filter(month -> month.recommended() != Answer.ADD)
+                                .findFirst()
+                                .map(finding::despite)
+                                .orElse(finding))
+                        .toList()
+                : all;
     }
 
     private static boolean mayBeOneRecording(Version version, Version other) {

@@ -112,4 +112,17 @@ class SimilarMonthsTest {
         assertThat(data.status(data.put("b.csv", costs(35)))).isEqualTo(FileStatus.WAITS);
         assertThat(data.counting()).containsExactly(costs(30));
     }
+
+    @Test
+    void aCorrectedCopyThatEqualsAnotherMonthReplacesOnlyItsOriginal(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "item,amount", BY_NAME);
+        data.put("2026-01-31.csv", costs(30));
+        data.put("2026-02-28.csv", "power,1", "rent,2", "salary,3");
+        String copy = data.put("2026-02-28 corrected.csv", costs(30));
+        assertThat(data.doubt(copy).text().english()).contains("2026-01-31.csv");
+        assertThat(data.doubt(copy).recommendation()).isEmpty();
+
+        data.answer(copy, Answer.REPLACE);
+        assertThat(data.counting()).hasSize(6).containsOnly(costs(30));
+    }
 }
