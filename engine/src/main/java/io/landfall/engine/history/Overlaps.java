@@ -42,11 +42,29 @@ final class Overlaps {
                     && (bothCount || isNews.test(other))
                     && Links.between(version, other).isEmpty()) {
                 misfit(pending, version, other, bothCount)
-                        .ifPresent(answer -> found.add(
-                                Finding.of(Topic.OVERLAP, other, other.stored().rows(), Effect.QUESTION, answer)));
+                        .map(answer ->
+                                Finding.of(Topic.OVERLAP, other, other.stored().rows(), Effect.QUESTION, answer))
+                        .map(finding -> finding.recommended() == Answer.UPDATE && isNextExport(version, other)
+                                ? finding.withoutRecommendation()
+                                : finding)
+                        .ifPresent(found::add);
             }
         }
         return found;
+    }
+
+    /** Whether the later of two cumulative versions has all days of the other, and further ones. What it lacks may be cancelled. */
+    private boolean isNextExport(Version version, Version other) {
+        if (rules.isLater(other, version)) {
+            return isNextExport(other, version);
+        }
+        return rules.is(SeriesRules.Kind.CUMULATIVE)
+                && version.facts()
+                        .span()
+                        .flatMap(span -> other.facts()
+                                .span()
+                                .filter(old -> span.covers(old) && span.last().isAfter(old.last())))
+                        .isPresent();
     }
 
     /** The versions of the same day with which the series would let an original count in place of its corrected copy. */

@@ -367,4 +367,26 @@ class IdentitiesTest {
         assertThat(data.counting()).hasSize(9).contains(day(6) + ",shop,open,6");
         assertThat(data.state.doubted()).isEmpty();
     }
+
+    @Test
+    void correctedRowsMayHaveTheirOwnRowNumbers() throws Exception {
+        SmallDataset data = new SmallDataset(root, "no," + HEADER, ADDITIONS);
+        String[] first = rows(1, 5, n -> n + "," + orders(n, n, 0)[0]);
+        data.put("orders.csv", join(first, rows(6, 7, n -> n + "," + orders(n, n, 0)[0])));
+        String[] two = rows(1, 2, n -> n + "," + orders(n + 5, n + 5, 7)[0]);
+
+        follow(data, data.put("orders corrections.csv", two), Answer.UPDATE, join(first, two));
+    }
+
+    @Test
+    void aPersonDecidesWhetherTheNextExportHasCancelledRows() throws Exception {
+        SmallDataset data = new SmallDataset(root, HEADER, "series: cumulative");
+        data.put("week 1.csv", orders(1, 6, 0));
+        String[] next = join(orders(1, 3, 0), orders(5, 12, 0));
+        String id = data.put("week 2.csv", next);
+        assertThat(data.doubt(id).recommendation()).isEmpty();
+
+        data.answer(id, Answer.REPLACE);
+        assertThat(data.counting()).containsExactlyInAnyOrder(next);
+    }
 }

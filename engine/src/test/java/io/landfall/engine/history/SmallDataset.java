@@ -100,6 +100,7 @@ final class SmallDataset {
     private static String type(String column) {
         return switch (column) {
             case "id" -> "integer, required: true, primaryKey: true";
+            case "no" -> "integer";
             case "day" -> "date";
             case "heading" -> "string" + FROM_GROUP;
             case "time" ->

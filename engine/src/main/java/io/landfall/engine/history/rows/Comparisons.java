@@ -137,13 +137,15 @@ final class Comparisons {
         List<Shared> all = new ArrayList<>(of(version, others, By.VALUES));
         for (int i = 0; i < others.size(); i++) {
             Version other = others.get(i);
-            if (labelsIdentify(version, other)) {
-                Shared shared = further(version, other, all.get(i), block -> shape.hashes(block, By.LABELS));
-                all.set(
-                        i,
-                        mayHaveOtherTexts(version, other, shared)
-                                ? further(version, other, shared, shape::timeAndFigures)
-                                : shared);
+            boolean identify = false;
+            for (Function<Block, RowHashes> labels : shape.identities()) {
+                if (labelsIdentify(version, other, labels)) {
+                    identify = true;
+                    all.set(i, further(version, other, all.get(i), labels));
+                }
+            }
+            if (identify && mayHaveOtherTexts(version, other, all.get(i))) {
+                all.set(i, further(version, other, all.get(i), shape::timeAndFigures));
             }
         }
         return all;
@@ -171,14 +173,13 @@ final class Comparisons {
     }
 
     /** Labels that a version has several times may stand for other rows: of another month, or on either side of a cut within a day. */
-    private boolean labelsIdentify(Version one, Version other) throws IOException {
+    private boolean labelsIdentify(Version one, Version other, Function<Block, RowHashes> labels) throws IOException {
         if (!shape.labelsIdentify() && !shareTime(one, other)) {
             return false;
         }
         boolean mayRepeat = shape.hasLabels()
                 && (one.facts().span().equals(other.facts().span())
                         || (shape.labelsIdentify() && Rules.meeting(one, other).isEmpty()));
-        Function<Block, RowHashes> labels = block -> shape.hashes(block, By.LABELS);
         return mayRepeat || (areDistinct(one, labels) && areDistinct(other, labels));
     }
 

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,6 +30,7 @@ public final class RowShape {
     private static final Retyping DERIVED_KEY = new Retyping(new ColumnType.Text(), ZoneOffset.UTC, true);
     private static final int MAX_PROBED = 8;
     private static final long YEAR_SEED = RowHashes.mix(-1);
+    private static final Pattern ROW_NUMBER = Pattern.compile("(?iu)(#|№|(№ ?)?п/?п|no|(lfd\\.? ?)?nr|pos|row)\\.?");
 
     private final Rules rules;
     private final DatasetContract contract;
@@ -36,6 +39,7 @@ public final class RowShape {
     private final List<String> compared;
     private final List<String> probed;
     private final List<Measure> sums;
+    private final List<String> numberedLabels;
     private final List<String> labels;
     private final Optional<String> time;
 
@@ -65,9 +69,30 @@ public final class RowShape {
                 .toList();
         this.time = totals.time();
         List<String> figures = figures(totals);
-        this.labels = compared.stream()
+        this.numberedLabels = compared.stream()
                 .filter(name -> !figures.contains(name)
                         && !(totals.isSnapshots() && totals.time().equals(Optional.of(name))))
+                .toList();
+        this.labels = numberedLabels.stream().filter(name -> !numbersRows(name)).toList();
+    }
+
+    /** Each file may number its rows anew, so such a first column is no part of an identity that has a text. */
+    private boolean numbersRows(String name) {
+        return rules.key().isEmpty()
+                && contract.columns().stream()
+                        .limit(1)
+                        .anyMatch(first -> first.name().equals(name)
+                                && first.type() instanceof ColumnType.Int64
+                                && ROW_NUMBER.matcher(first.source()).matches())
+                && numberedLabels.stream()
+                        .anyMatch(other -> !other.equals(name) && !type(other).hasDate());
+    }
+
+    /** The ways to hash a row's identity, the strictest first. Equal row numbers tell rows with equal labels apart. */
+    List<Function<Block, RowHashes>> identities() {
+        return Stream.of(numberedLabels, labels)
+                .distinct()
+                .<Function<Block, RowHashes>>map(columns -> block -> partly(block, columns))
                 .toList();
     }
 
@@ -106,14 +131,14 @@ public final class RowShape {
 
     /** Whether {@link #timeAndFigures} can recognise a row whose texts have changed. */
     boolean hasTimeAndFigures() {
-        return pairsShareTime(By.LABELS) && labels.size() > 1 && labels.size() < compared.size();
+        return pairsShareTime(By.LABELS) && labels.size() > 1 && numberedLabels.size() < compared.size();
     }
 
     RowHashes timeAndFigures(Block block) {
         return partly(
                 block,
                 compared.stream()
-                        .filter(name -> !labels.contains(name) || time.equals(Optional.of(name)))
+                        .filter(name -> !numberedLabels.contains(name) || time.equals(Optional.of(name)))
                         .toList());
     }
 
