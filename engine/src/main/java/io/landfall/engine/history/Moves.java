@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Ends the version of a file that was moved to another sender, or renamed to another date. Its bytes are a new version there. A move
- * keeps the time of modification, which tells it from an equal list of the next month whose predecessor was archived.
+ * keeps the time of modification, which distinguishes it from an equal list of the next month whose predecessor was archived.
  */
 final class Moves {
     /** A scan may see the new name before it sees the old one go. A file that goes later than this was archived. */

@@ -88,7 +88,7 @@ public final class RowShape {
                         .anyMatch(other -> !other.equals(name) && !type(other).hasDate());
     }
 
-    /** The ways to hash a row's identity, the strictest first. Equal row numbers tell rows with equal labels apart. */
+    /** The ways to hash a row's identity, the strictest first. Row numbers distinguish rows with equal labels. */
     List<Function<Block, RowHashes>> identities() {
         return Stream.of(numberedLabels, labels)
                 .distinct()
