@@ -87,10 +87,11 @@ final class OfficesTrial {
     private void correctAGroupOfRows() throws IOException {
         send(
                 "выгрузка.csv",
-                "Отгрузки за апрель\n\n" + table("З", 4, 30).replace(";2;", ";два;") + "Итого;;;46507,50\n",
+                "Отгрузки за апрель\n\n" + table("З", 4, 30).replaceAll("0[4-9]\\.04\\.", "31.04.")
+                        + "Итого;;;46507,50\n",
                 "windows-1251");
-        browser.click("tr.partly a", "Исправить строки");
-        browser.await(".value [name=by]").sendKeys("2", Keys.ENTER);
+        browser.click("tr.unusual a", "Исправить строки"); // the rejected rows hold a part of its total
+        browser.await(".value [name=by]").sendKeys("30.04.2025", Keys.ENTER);
         browser.await("#none");
         open(FILES);
         browser.await("tr.stored", "Западный");

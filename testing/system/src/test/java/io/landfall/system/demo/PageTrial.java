@@ -21,7 +21,7 @@ import org.openqa.selenium.WebElement;
 /** What a newcomer does on the web page, in a real browser and with every real process behind it. */
 final class PageTrial {
     private static final String ROWS = IntStream.rangeClosed(1, 60)
-            .mapToObj(row -> "Пост %d;%02d.%02d.2026;%s".formatted(row % 3, 1 + row % 28, 1 + row % 12, level(row)))
+            .mapToObj(row -> "Пост %d;%02d.%02d.%s;3,%d".formatted(row % 3, 1 + row % 28, 1 + row % 12, year(row), row))
             .collect(Collectors.joining("\n", "Станция;Дата;Уровень, м\n", "\n"));
 
     private final URI page;
@@ -32,8 +32,9 @@ final class PageTrial {
         this.folder = folder;
     }
 
-    private static String level(int row) {
-        return row % 20 == 7 ? "3o" + row : "3," + row;
+    /** A wrong date rejects its row, and a wrong level would only stay empty. */
+    private static String year(int row) {
+        return row % 20 == 7 ? "2o26" : "2026";
     }
 
     void run() throws Exception {
@@ -66,7 +67,7 @@ final class PageTrial {
         for (int row = 0; row < 3; row++) {
             WebElement wrong = browser.all("[aria-invalid=true]").get(row);
             String value = Objects.requireNonNull(wrong.getAttribute("value"));
-            wrong.sendKeys(Keys.chord(Keys.CONTROL, "a"), value.replace("o", ","));
+            wrong.sendKeys(Keys.chord(Keys.CONTROL, "a"), value.replace("o", "0"));
         }
         browser.screenshot("corrected-" + language);
         browser.await("#correct").click();
