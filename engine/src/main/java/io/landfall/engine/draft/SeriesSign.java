@@ -40,7 +40,7 @@ enum SeriesSign {
     LEVEL_NAME(2.5),
     /** A total of a bare "Value", in files without a word such as sales, may as well be one of balances: it makes the two even. */
     NO_WORD(3.5),
-    /** In its place. Figures that grow from each file to the next may be running totals, or rising sales. */
+    /** In place of that sign and the next. Figures that grow from each file to the next may be running totals, or rising sales. */
     ONLY_GROWTH(3.5),
     /** Beyond chance. Rents stay, too, so it counts only from day to day, or if nothing is added up. */
     STEADY_FIGURES(6),

@@ -30,6 +30,9 @@ final class SnapshotSigns {
     /** The figures of so many rows don't all grow by chance. */
     private static final int SURE_GROWTH = 20;
 
+    /** A running total grows by more in the last month of a year. Smaller steps are steady figures. */
+    private static final double MIN_GROWTH = 1.05;
+
     private static final Pattern VALUE = Pattern.compile("(?iu)values?|значение|wert");
 
     private final DatasetContract contract;
@@ -127,7 +130,7 @@ final class SnapshotSigns {
             double[] before = earlier.figures(sums.get(0));
             double[] after = later.figures(sums.get(0));
             long growing = FilePair.paired(partners)
-                    .filter(row -> after[partners[row]] > before[row])
+                    .filter(row -> after[partners[row]] > MIN_GROWTH * before[row])
                     .count();
             grown += growing;
             onlyGrow = 2 * growing > earlier.size()
@@ -195,12 +198,13 @@ final class SnapshotSigns {
         double count = Math.max(1, pairs);
         // The figures of events hardly stay all as they are. Once may be a copied file.
         double stay = unchanged > Math.max(1, count / 10) ? items : steady;
+        double ofFigures = SeriesSign.NO_WORD.times(wordless / count)
+                + SeriesSign.STEADY_FIGURES.times(stay / count * Math.min(1, rows / SURE_ROWS));
         boolean mayRunOn = onlyGrow && pairs > 1 && grown >= SURE_GROWTH;
         return SeriesSign.SNAPSHOTS.times(1)
                 + SeriesSign.SAME_ITEMS.times(items / count)
                 + SeriesSign.LEVEL_WORD.times(words / count)
                 + SeriesSign.LEVEL_NAME.times(names / count)
-                + Math.max(SeriesSign.NO_WORD.times(wordless / count), SeriesSign.ONLY_GROWTH.when(mayRunOn))
-                + SeriesSign.STEADY_FIGURES.times(stay / count * Math.min(1, rows / SURE_ROWS));
+                + Math.max(ofFigures, SeriesSign.ONLY_GROWTH.when(mayRunOn));
     }
 }

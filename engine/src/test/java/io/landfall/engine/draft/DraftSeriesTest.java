@@ -292,6 +292,17 @@ class DraftSeriesTest {
     }
 
     @Test
+    void addsUpFiguresThatRiseSlowly() throws IOException {
+        assertThat(series(IntStream.rangeClosed(1, 3)
+                        .mapToObj(month -> list(
+                                "2025-0" + month + ".csv",
+                                "Hall,Amount",
+                                row -> "Hall " + row + "," + (400 + 7 * row + 3 * month)))
+                        .toArray(SourceFile[]::new)))
+                .isEqualTo("ADDITIONS FILE file_date");
+    }
+
+    @Test
     void findsARegisterWithOneTextThatAlwaysChanges() throws IOException {
         assertThat(series(
                         list("2025-07-14.csv", "Hall,Seats,Link", row -> "Hall " + row + "," + 9 * row + ",a/" + row),
