@@ -421,4 +421,18 @@ class WholeReadingsTest {
         assertThat(contract.columns()).extracting(Column::source).containsExactly(headers.split(",", -1));
         assertThat(Reading.recommended(contract, file).rows()).hasSize(2);
     }
+
+    @Test
+    void takesSeveralNamesBehindALabelForAHeader() throws IOException {
+        byte[] file = Reading.utf8("""
+                ,Crop:,barley,barley,barley
+                ,Field:,Upper,Lower,Marsh
+                Nutrient,Unit,,,
+                Nitrogen,kg,61.5,48.2,70.4
+                Potash,kg,22.8,35.1,19.6
+                Lime,kg,90.3,14.7,55.9
+                """);
+
+        assertThat(Reading.recommended(draft(file), file).rows()).hasSize(3);
+    }
 }

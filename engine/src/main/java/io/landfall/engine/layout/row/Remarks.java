@@ -48,9 +48,9 @@ public final class Remarks {
                 && !(row.isBanner() || (isLabelled(row) && row.filled() < shape.used()));
     }
 
-    /** Whether a line begins with a name and a colon, as a setting does. The first column may be a margin. */
+    /** Whether a line begins with a name and a colon, as a setting does. One with a single value may stand behind a margin. */
     public static boolean isLabelled(Row row) {
-        return row.text(row.isBlank(0) ? 1 : 0).endsWith(":");
+        return row.text(row.isBlank(0) && row.filled() <= 2 ? 1 : 0).endsWith(":");
     }
 
     /** The field with the label of a total, or -1. */
