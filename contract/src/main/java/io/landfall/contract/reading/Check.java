@@ -70,6 +70,9 @@ public record Check(
     }
 
     private static Check worst(List<Check> ofOneKind) {
+        if (ofOneKind.size() == 1) {
+            return ofOneKind.get(0);
+        }
         Check worst = ofOneKind.stream().max(Comparator.comparing(Check::state)).orElseThrow();
         List<Message> details = ofOneKind.stream()
                 .filter(check -> check.state == worst.state && !check.detail.isEmpty())

@@ -50,6 +50,7 @@ final class DateSpellings {
 
     private static final Pattern PART_OF_DATE = Pattern.compile("(?iu)(?:(?<!\\p{L})" + NUMBERED_PERIOD + GAP
             + "|(?<!\\d))" + YEAR + "(?!\\d)(?:" + GAP + NUMBERED_PERIOD + ")?|" + MONTH);
+    private static final Pattern FULL_YEAR = Pattern.compile(YEAR);
     private static final Pattern BARE_YEAR = Pattern.compile(NO_NUMBER_SIGN + YEAR + "(?!\\d)");
 
     /** Each form has a year of four or two digits. Names without one, such as numbered files, need no search. */
@@ -84,9 +85,9 @@ final class DateSpellings {
             List.of(period(YEAR + "[-._/]?(?<m>0[1-9]|1[0-2]|(?<=/)[1-9])(?!\\d|\\.\\d{4})", 1)),
             List.of(period("(?<m>0[1-9]|1[0-2])[-._/]" + YEAR + "(?!\\d)", 1)));
 
-    private record Form(Pattern pattern, Function<Matcher, DateInText> meaning) {
+    private record Form(Pattern pattern, boolean needsFullYear, Function<Matcher, DateInText> meaning) {
         Form(String expression, Function<Matcher, DateInText> meaning) {
-            this(Pattern.compile("(?<!\\d)" + expression), meaning);
+            this(Pattern.compile("(?<!\\d)" + expression), expression.contains(YEAR), meaning);
         }
     }
 
@@ -146,7 +147,11 @@ final class DateSpellings {
 
     private static Optional<DateInText> leftmost(List<Form> forms, CharSequence text) {
         List<DateInText> found = new ArrayList<>();
+        boolean hasFullYear = FULL_YEAR.matcher(text).find();
         for (Form form : forms) {
+            if (form.needsFullYear() && !hasFullYear) {
+                continue;
+            }
             Matcher match = form.pattern().matcher(text);
             if (match.find()) {
                 found.add(form.meaning().apply(match));

@@ -69,12 +69,15 @@ final class PeriodCheck {
 
     /** Names count as evidence where those of most neighbours agree with their rows. */
     private Optional<Finding> againstName(List<Profile> known, boolean isExact) {
+        if (file.stated().isEmpty()) {
+            return Optional.empty();
+        }
         boolean isFar = !agreesWithName(file) && mostly(known, this::agreesWithName);
         boolean isBeside = isExact
                 && daysAfterName(file) != 0
                 && !meetsNamedPeriod(file).orElse(true)
                 && mostly(known, peer -> meetsNamedPeriod(peer).orElse(false));
-        if (file.stated().isEmpty() || !(isFar || isBeside)) {
+        if (!isFar && !isBeside) {
             return Optional.empty();
         }
         Message reason = Message.of("unusual.named")

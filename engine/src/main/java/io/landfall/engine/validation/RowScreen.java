@@ -224,11 +224,10 @@ public final class RowScreen {
             return false;
         }
         CutValue end = new CutValue();
+        char delimiter = batch.context().dialect().delimiter();
         for (int row = Math.max(0, batch.rows() - LAST_ROWS); row < batch.rows(); row++) {
             String record = new String(batch.data(), batch.recordStart(row), batch.recordLength(row), charset);
-            end.add(record.substring(
-                            record.lastIndexOf(batch.context().dialect().delimiter()) + 1)
-                    .strip());
+            end.add(record.substring(record.lastIndexOf(delimiter) + 1).strip());
         }
         return end.isShort();
     }

@@ -36,11 +36,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds what is unusual about the files of a unit. Not safe for several threads. */
@@ -95,6 +97,8 @@ public final class FindUnusual {
                             Optional.of(new Failure(STAGE, "refused", Message.of("comparison.refused"))),
                             List.of()));
         }
+        IdentityHashMap<Candidate, Profile> made = new IdentityHashMap<>();
+        Function<Candidate, Profile> profiles = file -> made.computeIfAbsent(file, any -> file.profile(contract));
         Map<UnitRef, Compared> known = log.read(first.dataset());
         Compared result =
                 known.containsKey(manifest.unit()) ? log.read(manifest.unit()).orElse(null) : null;
@@ -110,7 +114,7 @@ public final class FindUnusual {
                                     List.of(),
                                     Map.of(),
                                     List.of())
-                            : compare(manifest, contract, files, known.values()));
+                            : compare(manifest, contract, files, profiles, known.values()));
         }
         Set<String> compared = Set.copyOf(result.compared());
         Map<String, Verdict> verdicts = new HashMap<>();
@@ -121,7 +125,7 @@ public final class FindUnusual {
                     notes,
                     compared.contains(file.fileId()),
                     candidate.figures().sampled() >= candidate.rows().stored()));
-            Comparison.dateCheck(contract, () -> candidate.profile(contract), notes)
+            Comparison.dateCheck(contract, () -> profiles.apply(candidate), notes)
                     .ifPresent(checks::add);
             if (!notes.isEmpty()) {
                 String asksWith = result.questions().getOrDefault(file.fileId(), file.fileId());
@@ -166,11 +170,15 @@ public final class FindUnusual {
     }
 
     private Compared compare(
-            Manifest manifest, DatasetContract contract, List<Candidate> files, Collection<Compared> known)
+            Manifest manifest,
+            DatasetContract contract,
+            List<Candidate> files,
+            Function<Candidate, Profile> profiles,
+            Collection<Compared> known)
             throws IOException {
         Baseline baseline = baseline(contract, known);
         Map<Profile, Candidate> byDate = new TreeMap<>(Profile.BY_DATE);
-        files.forEach(candidate -> byDate.put(candidate.profile(contract), candidate));
+        files.forEach(candidate -> byDate.put(profiles.apply(candidate), candidate));
         byDate.keySet().forEach(baseline::expect);
         Comparison comparison = new Comparison(contract, baseline);
         Compared unit = new Compared(

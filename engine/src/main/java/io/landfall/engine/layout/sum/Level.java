@@ -2,7 +2,6 @@ package io.landfall.engine.layout.sum;
 
 import io.landfall.engine.value.Rounding;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +122,9 @@ final class Level {
     /** A bit for each length of run, at most 63, that a line may be the sum of. A step of 1 takes the runs above it, -1 those below. */
     long nearRuns(int place, int step, int most, boolean mayMove) {
         double[] wholes = new double[columns.length];
-        Arrays.setAll(wholes, column -> value(place, column));
+        for (int column = 0; column < wholes.length; column++) {
+            wholes[column] = value(place, column);
+        }
         int longest = Math.min(most, step > 0 ? place : lines.length - 1 - place);
         long runs = 0;
         for (int count = 1, room = 1; count <= longest && room > 0; count++) {
@@ -151,9 +152,11 @@ final class Level {
             boolean differs = Math.abs(value(place, column) - sum(place, from, to, column)) > units[column] / 2;
             agrees |= hasSource;
             missed += differs && !hasSource && !repeated.get(column) ? 1 : 0;
+            if (to - from == 1 && missed > 1) {
+                return Optional.empty();
+            }
         }
-        boolean mayBeSum = agrees && (to - from > 1 || missed < 2);
-        return mayBeSum ? Optional.of(agreement(place, from, to, mayMove, missed)) : Optional.empty();
+        return agrees ? Optional.of(agreement(place, from, to, mayMove, missed)) : Optional.empty();
     }
 
     /** The column whose sum a cell has, or -1. */
