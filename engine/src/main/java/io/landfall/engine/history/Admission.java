@@ -32,7 +32,7 @@ final class Admission {
     private final Doubts doubts;
     private final LostCorrections corrections;
     private final ClosedRows closed;
-    private final UnpairedRows unpaired;
+    private final Answering answering;
 
     Admission(Rules rules, VersionRows rows, Displacement displacement, Succession succession) {
         this.rules = rules;
@@ -42,10 +42,10 @@ final class Admission {
         this.moves = new Moves(rules, displacement);
         this.repetitions = new Repetitions(rules, rows);
         this.overlaps = new Overlaps(rules, rows, displacement, succession);
-        this.doubts = new Doubts(rules, rows, displacement, new Revival(rules, displacement, succession));
+        this.doubts = new Doubts(rules, rows);
+        this.answering = new Answering(rules, rows, displacement, new Revival(rules, displacement, succession));
         this.closed = new ClosedRows(rules, rows);
         this.corrections = new LostCorrections(rules, rows);
-        this.unpaired = new UnpairedRows(rules, rows);
     }
 
     /** Decides about a waiting version. */
@@ -138,7 +138,7 @@ final class Admission {
     /** A fork in which an answer is carried out, for its effect and for its commit. */
     private Pending answered(Pending pending, Case open, Answer answer) throws IOException {
         if (open.topic() != Topic.FOREIGN || answer != Answer.STORE) {
-            return doubts.answered(pending, open, answer);
+            return answering.answered(pending, open, answer);
         }
         // Foreign rows are for the owner to accept. What else speaks against the version is a question of its own.
         Pending fork = pending.fork();
@@ -431,20 +431,7 @@ final class Admission {
             return;
         }
         displacement.catchUp(pending, id);
-        for (Finding finding : standing(pending, id).findings()) {
-            Version other = finding.other();
-            if (other.status() != Status.ACCEPTED) {
-                displacement.set(pending, other.id(), Status.REPLACED, id);
-            } else if (finding.isOnlyAccepted()) {
-                pending.put(Links.add(pending.get(id), other, Answer.STORE, finding.rows()));
-            } else if (Links.between(pending.get(id), other).isPresent()) {
-                pending.put(Links.widen(pending.get(id), other, finding.rows()));
-                pending.put(Links.widen(pending.get(other.id()), pending.get(id), finding.rows()));
-                unpaired.accept(pending, id, other.id());
-            } else if (pending.counts(other) && pending.counts(pending.get(id))) {
-                doubts.keepBoth(pending, id, other, Answer.ADD);
-            }
-        }
+        answering.confirm(pending, id, standing(pending, id).findings());
         doubt(pending, new Case(id, pending.fork(), List.of()));
     }
 
