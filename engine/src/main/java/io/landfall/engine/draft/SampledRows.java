@@ -10,6 +10,7 @@ import io.landfall.engine.history.VersionRows;
 import io.landfall.engine.history.rows.RowShape;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,14 @@ final class SampledRows implements VersionRows {
                 .map(other -> compare(version, other, by))
                 .filter(shared -> !shared.mine().isEmpty())
                 .limit(limit)
+                .toList();
+    }
+
+    @Override
+    public List<Shared> closest(Version version, Function<String, Optional<Version>> among) {
+        return find(version, By.LABELS, among, Integer.MAX_VALUE).stream()
+                .max(Comparator.comparingLong(shared -> shared.mine().size()))
+                .stream()
                 .toList();
     }
 
@@ -201,6 +210,11 @@ final class SampledRows implements VersionRows {
     @Override
     public boolean hasDistinctTexts(Version version) {
         return false;
+    }
+
+    @Override
+    public long sharedTexts(Version version, Version other) {
+        return count(partners(file(version).hashes(shape.texts()), file(other).hashes(shape.texts())));
     }
 
     @Override

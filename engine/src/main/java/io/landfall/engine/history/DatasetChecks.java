@@ -86,6 +86,9 @@ public final class DatasetChecks {
         if (notes.stream().anyMatch(note -> note.code().equals("search.sampled"))) {
             return new Check(kind, State.NOT_CHECKED, Message.of("check.sample"));
         }
+        if (notes.stream().anyMatch(note -> note.code().equals("search.limited"))) {
+            return new Check(kind, State.NOT_CHECKED, Message.of("check.limited"));
+        }
         List<Version> kept = version.decision().links().stream()
                 .filter(link -> link.answer() == Doubt.Answer.ADD)
                 .flatMap(link -> state.version(link.line()).stream())

@@ -11,6 +11,7 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,9 @@ final class Identities {
 
     /** Fewer pairs may be chance, unless no other row is left. */
     private static final int MIN_PAIRS = 3;
+
+    /** In fewer rows, goods may all differ by chance. */
+    private static final int MIN_DISTINCT_ROWS = 10;
 
     private final Rules rules;
     private final VersionRows rows;
@@ -50,20 +54,54 @@ final class Identities {
         if (!isCompared || !rules.key().isEmpty() || rules.hasReadings()) {
             return List.of();
         }
-        Function<String, Optional<Version>> wanted = id -> others.apply(id)
-                .filter(other -> (rules.hasSeries() || areOfOneSource(version, other)) && mayRevise(version, other));
+        Function<String, Optional<Version>> open = id -> others.apply(id).filter(other -> mayRevise(version, other));
+        if (rules.hasSeries()) {
+            return revisedAmong(pending, version, open);
+        }
+        // The first search shows which files of other sources are near, so that nothing more is read if there are none.
+        Set<String> unrelated = new HashSet<>();
+        List<Shared> found = revisedAmong(
+                pending,
+                version,
+                id -> open.apply(id).filter(other -> {
+                    boolean isRelated = areOfOneSource(version, other);
+                    if (!isRelated && mayShowOrders(version, other)) {
+                        unrelated.add(id);
+                    }
+                    return isRelated;
+                }));
+        if (!unrelated.isEmpty() && rows.hasDistinctTexts(version)) {
+            for (Shared shared :
+                    revisedAmong(pending, version, id -> unrelated.contains(id) ? open.apply(id) : Optional.empty())) {
+                if (shared.mine().size() >= MIN_PAIRS
+                        && areOrders(
+                                version,
+                                pending.get(shared.other()),
+                                shared.mine().size())) {
+                    found.add(shared);
+                }
+            }
+        }
+        return found;
+    }
+
+    private List<Shared> revisedAmong(Pending pending, Version version, Function<String, Optional<Version>> wanted)
+            throws IOException {
         List<Shared> rivals = new ArrayList<>(rows.find(version, By.LABELS, wanted, MAX_RIVALS));
-        if (rivals.size() >= MAX_RIVALS) {
+        boolean isCrowded = rivals.size() >= MAX_RIVALS;
+        if (isCrowded) {
             rivals.addAll(earlierRivals(pending, version, wanted, rivals));
+            Set<String> known = rivals.stream().map(Shared::other).collect(Collectors.toSet());
+            rivals.addAll(rows.closest(version, id -> known.contains(id) ? Optional.empty() : wanted.apply(id)));
         }
         List<Shared> found = new ArrayList<>();
         for (Shared shared : rivals) {
-            if (shared.mine().isEmpty()
+            Version other = pending.get(shared.other());
+            long pairs = shared.mine().size();
+            if (pairs == 0
                     || (!shared.mine().equals(shared.equal())
-                            && isBeyondChance(
-                                    version,
-                                    pending.get(shared.other()),
-                                    shared.mine().size()))) {
+                            && (isBeyondChance(version, other, pairs)
+                                    || (!isCrowded && areOrders(version, other, pairs))))) {
                 found.add(shared);
             }
         }
@@ -132,22 +170,46 @@ final class Identities {
             return true;
         }
         long possible = pairs > 1 ? possiblePairs(version, other) : Long.MAX_VALUE;
-        // Two accounts may number the rows of a month alike.
-        boolean areSideBySide = !periods(version).isEmpty()
-                && periods(version).equals(periods(other))
-                && !haveOneSource(version, other);
         return pairs >= possible
                 || (pairs >= MIN_PAIRS
-                        && (2 * pairs > possible || (!areSideBySide && namesEachRow(version) && namesEachRow(other))));
+                        && (2 * pairs > possible
+                                || (!areSideBySide(version, other) && namesEachRow(version) && namesEachRow(other))));
+    }
+
+    /** Two accounts may number the rows of a month alike. */
+    private boolean areSideBySide(Version one, Version other) {
+        return !periods(one).isEmpty()
+                && periods(one).equals(periods(other))
+                && !name(one).source().equals(name(other).source());
     }
 
     /** Goods recur from day to day, and orders don't. */
     private boolean namesEachRow(Version version) throws IOException {
+        return spansDays(version) && rows.hasDistinctTexts(version);
+    }
+
+    /** Whether texts identify rows as order numbers do: none recurs within a file, and most that both have are of one date. */
+    private boolean areOrders(Version one, Version other, long pairs) throws IOException {
+        return mayShowOrders(one, other)
+                && rows.hasDistinctTexts(one)
+                && rows.hasDistinctTexts(other)
+                && 2 * pairs > rows.sharedTexts(one, other);
+    }
+
+    /** Without reading: whether either file is so long that goods would recur in it. */
+    private boolean mayShowOrders(Version one, Version other) {
+        return (isLong(one) || isLong(other)) && Succession.mayShareTime(one, other) && !areSideBySide(one, other);
+    }
+
+    private static boolean isLong(Version version) {
+        return version.stored().rows() >= MIN_DISTINCT_ROWS && spansDays(version);
+    }
+
+    private static boolean spansDays(Version version) {
         return version.facts()
-                        .span()
-                        .filter(span -> span.last().isAfter(span.first().plusDays(1)))
-                        .isPresent()
-                && rows.hasDistinctTexts(version);
+                .span()
+                .filter(span -> span.last().isAfter(span.first().plusDays(1)))
+                .isPresent();
     }
 
     /** The number of rows in the time that two versions share, in the one that has fewer. */

@@ -52,6 +52,12 @@ public interface VersionRows {
      */
     List<Shared> find(Version version, By by, Function<String, Optional<Version>> among, int limit) throws IOException;
 
+    /**
+     * Where too many versions share identities with one to compare them all: the pairs with the one that seems to share the most, if any.
+     * The version's comparison is then noted as incomplete.
+     */
+    List<Shared> closest(Version version, Function<String, Optional<Version>> among) throws IOException;
+
     /** The pairs between two versions; its sets are empty if there are none. */
     Shared compare(Version version, Version other, By by) throws IOException;
 
@@ -79,6 +85,9 @@ public interface VersionRows {
 
     /** Whether no two rows of a version have the same texts, whatever their dates and figures. */
     boolean hasDistinctTexts(Version version) throws IOException;
+
+    /** How many rows of a version have the texts of a row of another, whatever their dates and figures. */
+    long sharedTexts(Version version, Version other) throws IOException;
 
     /** The rows whose key is in a later row of the same version, or in an earlier one if the first counts. */
     RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException;

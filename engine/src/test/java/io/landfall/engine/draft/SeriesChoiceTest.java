@@ -199,6 +199,11 @@ class SeriesChoiceTest implements Questions {
     }
 
     @Test
+    void addsUpNoAmountsOfFilesThatAreCalledBalances() throws IOException {
+        assertThat(series(lists("account balances", "Amount"))).isEqualTo("SNAPSHOTS FILE []");
+    }
+
+    @Test
     void datesTheFirstListsOfSendersByTheirOnlyMonth() throws IOException {
         assertThat(series(each(
                         3,

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,22 @@ class DatasetChecksTest {
 
         sales.damage(first);
         assertThat(check(sales, sales.put("b.csv", REPEATING), NOTHING_TWICE)).startsWith("not-checked");
+    }
+
+    @Test
+    void aSearchThatStopsAtItsLimitIsNoCheck() throws Exception {
+        SmallDataset sales = new SmallDataset(root, HEADER, "series: additions");
+        List<Check.State> states = new ArrayList<>();
+        for (int till = 1; till <= 18; till++) {
+            String id = sales.put("till " + till + ".csv", "2026-03-02,tea," + till, "2026-03-02,tip " + till + ",1");
+            all(sales, id, STORED, sales.notes).checks().stream()
+                    .filter(check -> check.kind() == NOTHING_TWICE)
+                    .forEach(check -> states.add(check.state()));
+        }
+
+        assertThat(states.subList(0, 16)).containsOnly(Check.State.HOLDS);
+        assertThat(states.get(17)).isEqualTo(Check.State.NOT_CHECKED);
+        assertThat(sales.state.doubted()).isEmpty();
     }
 
     @Test

@@ -161,14 +161,14 @@ class IdentitiesTest {
         SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS, SENDERS);
         data.put("East/a.csv", orders(1, 12, 0));
         data.put("West/a.csv", orders(1, 12, 1));
-        data.put("West/b.csv", orders(12, 20, 2));
+        data.put("West/b.csv", rows(12, 20, n -> day(n) + ",order 12,2"));
         data.put("East/c.csv", join(orders(1, 3, 3), rows(4, 12, n -> day(n) + ",return,5")));
 
         assertThat(data.state.doubted()).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"b.csv, 3", "a corrected.csv, 1", "a Korrekturen.csv, 1"})
+    @CsvSource({"b.csv, 3", "b.csv, 2", "b.csv, 1", "a corrected.csv, 1", "a Korrekturen.csv, 1"})
     void aFewRevisedRowsAmongNewOnesAskIfTextsOrNamesShowThem(String name, int revised) throws Exception {
         SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
         data.put("a.csv", orders(1, 12, 0));
@@ -209,7 +209,7 @@ class IdentitiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"orders v2.csv, 5", "resent.csv, 6"})
+    @CsvSource({"orders v2.csv, 5", "resent.csv, 6", "resent.csv, 4", "resent.csv, 9"})
     void anOriginalIsFoundBehindManyFilesThatShareOneIdentity(String name, int count) throws Exception {
         SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
         String original = data.put("orders.csv", orders(1, 6, 0));
@@ -229,15 +229,45 @@ class IdentitiesTest {
     @CsvSource({
         "reading: ask, orders v2.csv, AMBER",
         "duplicates: skip, orders 2026-09-13.csv, AMBER",
-        "duplicates: skip, other shop.csv, COUNTS",
+        "duplicates: skip, resent.csv, AMBER",
+        "reading: strict, resent.csv, COUNTS",
         "reading: strict, orders v2.csv, COUNTS"
     })
-    void withoutASeriesARevisionFromOneSourceIsAmber(String contract, String name, FileStatus status) throws Exception {
+    void withoutASeriesARevisionOfOrdersIsAmber(String contract, String name, FileStatus status) throws Exception {
         SmallDataset data = new SmallDataset(root, HEADER, contract);
         data.put("orders.csv", orders(1, 12, 0));
 
         assertThat(data.status(data.put(name, orders(1, 12, 7)))).isEqualTo(status);
         assertThat(data.counting()).hasSize(24);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"harbour v2.csv, AMBER", "station.csv, COUNTS"})
+    void withoutASeriesTheSameGoodsAreARevisionOnlyFromOneSource(String name, FileStatus status) throws Exception {
+        SmallDataset data = new SmallDataset(root, HEADER);
+        data.put("harbour.csv", rows(1, 12, n -> day(n) + ",tea," + n));
+
+        assertThat(data.status(data.put(name, rows(1, 12, n -> day(n) + ",tea," + (50 + n)))))
+                .isEqualTo(status);
+    }
+
+    @Test
+    void oneOrderOfTheDayOnWhichTwoFilesMeetAsks() throws Exception {
+        SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
+        data.put("a.csv", orders(1, 12, 0));
+
+        data.answer(data.put("b.csv", orders(12, 20, 2)), Answer.UPDATE);
+
+        assertThat(data.counting()).containsExactlyInAnyOrder(join(orders(1, 11, 0), orders(12, 20, 2)));
+    }
+
+    @Test
+    void oneEqualDateIsChanceIfTheOtherSharedTextsHaveOtherDates() throws Exception {
+        SmallDataset data = new SmallDataset(root, HEADER, ADDITIONS);
+        data.put("harbour.csv", orders(1, 13, 0));
+        data.put("station.csv", rows(1, 13, n -> day(14 - n) + ",order " + n + ",5"));
+
+        assertThat(data.counting()).hasSize(26);
     }
 
     @Test

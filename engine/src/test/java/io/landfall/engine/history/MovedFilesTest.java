@@ -130,6 +130,16 @@ class MovedFilesTest {
     }
 
     @Test
+    void anEqualListOfALaterMonthAsksBeforeItIsAddedToADeletedOne() throws Exception {
+        SmallDataset data = new SmallDataset(root, "item,amount", "series: {kind: additions, date: file}");
+        data.put("2026-01-31.csv", "tea,4", "jam,5");
+        data.delete("2026-01-31.csv");
+        data.clock = data.clock.plus(Duration.ofDays(30));
+
+        assertThat(data.status(data.put("2026-02-28.csv", "tea,4", "jam,5"))).isEqualTo(FileStatus.WAITS);
+    }
+
+    @Test
     void aFileThatIsMovedToAnotherSenderAndBackCountsOnceForTheSenderThatHasIt() throws Exception {
         SmallDataset data = sales("series: additions", OFFICES);
         String east = data.put("East/a.csv", MARCH);

@@ -48,6 +48,9 @@ final class SmallDataset {
     /** What the last change asked of the stored rows. */
     final List<String> calls = new ArrayList<>();
 
+    /** Where the comparisons of the last change were incomplete. */
+    final List<Message> notes = new ArrayList<>();
+
     final List<Change> changes = new ArrayList<>();
     final MissingBlocks blocks;
 
@@ -260,6 +263,8 @@ final class SmallDataset {
                 .change(state, new Change.Cause(kind, "", clock, "", Message.NONE, 0), List.of(step));
         state.apply(change);
         changes.add(change);
+        notes.clear();
+        change.versions().forEach(version -> notes.addAll(rows.notes(version)));
         return change;
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ final class Candidates {
     private static final int FEW = 8;
     /** Larger versions would take the room of thousands, and are streamed about as fast as they are looked up. */
     private static final long MAX_INDEXED_ROWS = 500_000;
+
+    /** A hash that more versions have distinguishes none of them, and counting them all would take quadratic time. */
+    private static final int MAX_COUNTED = 64;
 
     private final By by;
     private final RowShape shape;
@@ -116,6 +120,28 @@ final class Candidates {
         return found;
     }
 
+    /** The wanted version that has the most hashes of one, among those that fit into the index. */
+    Optional<Version> closest(Version version, Function<String, Optional<Version>> among) throws IOException {
+        Map<Version, Listed> open = wanted(unindexed.overlapping(sought(version), Integer.MAX_VALUE), among);
+        for (Version other : blocks.byPart(open.keySet())) {
+            enter(Objects.requireNonNull(open.get(other)));
+        }
+        HashIndex hashes = index;
+        if (hashes == null) {
+            return Optional.empty();
+        }
+        int[] hits = new int[numbered.size()];
+        blocks.each(
+                version.stored(), block -> hashes.find(shape.hashes(block, by), MAX_COUNTED, number -> hits[number]++));
+        return IntStream.range(0, hits.length)
+                .filter(number -> hits[number] > 1 && current.contains(numbered.get(number)))
+                .boxed()
+                .sorted(Comparator.comparingInt((Integer number) -> -hits[number])
+                        .thenComparing(number -> numbered.get(number).version, Listed.LATEST_FIRST))
+                .flatMap(number -> numbered.get(number).among(among).stream())
+                .findFirst();
+    }
+
     private static Map<Version, Listed> wanted(List<Listed> all, Function<String, Optional<Version>> among) {
         Map<Version, Listed> wanted = new TreeMap<>(Comparator.comparing(Version::id));
         all.forEach(listed -> listed.among(among).ifPresent(version -> wanted.put(version, listed)));
@@ -147,7 +173,7 @@ final class Candidates {
     private List<Listed> lookUp(Version version) throws IOException {
         HashIndex hashes = Objects.requireNonNull(index);
         BitSet numbers = new BitSet();
-        blocks.each(version.stored(), block -> hashes.find(shape.hashes(block, by), numbers));
+        blocks.each(version.stored(), block -> hashes.find(shape.hashes(block, by), Integer.MAX_VALUE, numbers::set));
         return numbers.stream()
                 .mapToObj(numbered::get)
                 .filter(current::contains)

@@ -197,12 +197,15 @@ final class Comparisons {
 
     /** Whether two versions that may be of one time have an identity in common, however often. */
     boolean shareLabels(Version one, Version other) throws IOException {
-        Function<Block, RowHashes> labels = block -> shape.hashes(block, By.LABELS);
         return (shape.labelsIdentify() || shareTime(one, other))
-                && !join.pair(side(one, RowSet.ALL, labels), side(other, RowSet.ALL, labels), false)
-                        .mine()
-                        .rows()
-                        .isEmpty();
+                && !shared(one, other, block -> shape.hashes(block, By.LABELS)).isEmpty();
+    }
+
+    /** The rows of one version whose hash the other has. */
+    RowSet shared(Version one, Version other, Function<Block, RowHashes> hashes) throws IOException {
+        return join.pair(side(one, RowSet.ALL, hashes), side(other, RowSet.ALL, hashes), false)
+                .mine()
+                .rows();
     }
 
     /** Two sales of a day may have the same price, so both versions must be exports of mostly the same rows. */

@@ -1,9 +1,9 @@
 package io.landfall.engine.history.rows;
 
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.IntConsumer;
 
 /** Says which versions may have a row's hash, in eight bytes a row. All indexes of a process share one limit. */
 final class HashIndex {
@@ -50,13 +50,16 @@ final class HashIndex {
         }
     }
 
-    void find(RowHashes hashes, BitSet versions) {
+    /** Passes on, for each row, the first so many versions that may have it. */
+    void find(RowHashes hashes, int limit, IntConsumer versions) {
         for (int row = 0; row < hashes.high.length; row++) {
             long[] bucket = buckets[bucket(hashes.high[row])];
             int wanted = (int) hashes.high[row];
-            for (int i = 1; bucket != null && i <= bucket[0]; i++) {
+            int found = 0;
+            for (int i = 1; bucket != null && i <= bucket[0] && found < limit; i++) {
                 if ((int) (bucket[i] >>> Integer.SIZE) == wanted) {
-                    versions.set((int) bucket[i]);
+                    versions.accept((int) bucket[i]);
+                    found++;
                 }
             }
         }

@@ -18,6 +18,7 @@ final class Remarks {
     private final StoredBlocks blocks;
     private final Map<FileRef, Map<String, Version>> unreadable = new HashMap<>();
     private final Set<FileRef> sampled = new HashSet<>();
+    private final Set<FileRef> limited = new HashSet<>();
 
     Remarks(StoredBlocks blocks) {
         this.blocks = blocks;
@@ -35,6 +36,10 @@ final class Remarks {
 
     void sampled(Version version) {
         sampled.add(version.stored().file());
+    }
+
+    void limited(Version version) {
+        limited.add(version.stored().file());
     }
 
     List<Version> unreadable(Version version) {
@@ -64,11 +69,15 @@ final class Remarks {
         if (sampled.contains(version.stored().file())) {
             notes.add(Message.of("search.sampled").with("rows", Comparisons.SAMPLED_ROWS));
         }
+        if (limited.contains(version.stored().file())) {
+            notes.add(Message.of("search.limited"));
+        }
         return notes;
     }
 
     void clear() {
         unreadable.clear();
         sampled.clear();
+        limited.clear();
     }
 }

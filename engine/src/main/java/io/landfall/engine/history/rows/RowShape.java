@@ -120,9 +120,12 @@ public final class RowShape {
     }
 
     /** The labels that are no dates. */
+    public List<String> texts() {
+        return labels.stream().filter(name -> !type(name).hasDate()).toList();
+    }
+
     RowHashes texts(Block block) {
-        return partly(
-                block, labels.stream().filter(name -> !type(name).hasDate()).toList());
+        return partly(block, texts());
     }
 
     boolean hasLabels() {

@@ -127,6 +127,12 @@ final class Search {
         return found;
     }
 
+    List<Shared> closest(Version version, Function<String, Optional<Version>> among) throws IOException {
+        remarks.limited(version);
+        Optional<Version> closest = candidates(By.LABELS).closest(version, among);
+        return sharing(version, closest.stream().toList(), By.LABELS);
+    }
+
     /** Where keys are numbers of lines, all versions share some. The latest ones then reach the limit. */
     private List<Shared> amongLatest(Version version, By by, Function<String, Optional<Version>> among, int limit)
             throws IOException {

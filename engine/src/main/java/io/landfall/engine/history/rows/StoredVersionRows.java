@@ -139,6 +139,11 @@ public final class StoredVersionRows implements VersionRows {
     }
 
     @Override
+    public List<Shared> closest(Version version, Function<String, Optional<Version>> among) throws IOException {
+        return search.closest(version, among);
+    }
+
+    @Override
     public Shared compare(Version version, Version other, By by) throws IOException {
         search.add(version);
         search.add(other);
@@ -180,6 +185,11 @@ public final class StoredVersionRows implements VersionRows {
     @Override
     public boolean hasDistinctTexts(Version version) throws IOException {
         return comparisons.areDistinct(version, shape::texts);
+    }
+
+    @Override
+    public long sharedTexts(Version version, Version other) throws IOException {
+        return comparisons.shared(version, other, shape::texts).size();
     }
 
     @Override
