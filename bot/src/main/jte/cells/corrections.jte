@@ -1,4 +1,4 @@
-@import io.landfall.bot.cell.CellPages
+@import io.landfall.bot.lookup.Lookups
 @import io.landfall.bot.cell.ShownRow
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
@@ -7,7 +7,7 @@
 @import java.util.List
 @param Texts texts
 @param Person person
-@param CellPages.Lookup<CorrectedRowsRequest.Rows> asked
+@param Lookups.Lookup<CorrectedRowsRequest.Rows> asked
 @template.cells.frame(texts = texts, person = person, asked = asked, title = texts.get("cells.corrections"), content = @`
 !{List<RowView> rows = asked.answer().get().first(); long all = asked.answer().get().all();}
 @if(rows.isEmpty())

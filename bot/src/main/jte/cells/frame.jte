@@ -1,10 +1,10 @@
-@import io.landfall.bot.cell.CellPages
+@import io.landfall.bot.lookup.Lookups
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @param Texts texts
 @param Person person
-@param CellPages.Lookup<?> asked
+@param Lookups.Lookup<?> asked
 @param String title
 @param boolean hasSheet = false
 @param gg.jte.Content content

@@ -1,4 +1,4 @@
-@import io.landfall.bot.cell.CellPages
+@import io.landfall.bot.lookup.Lookups
 @import io.landfall.bot.cell.ShownRow
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
@@ -6,7 +6,7 @@
 @import io.landfall.engine.preview.RowRequest
 @param Texts texts
 @param Person person
-@param CellPages.Lookup<RowRequest.Found> asked
+@param Lookups.Lookup<RowRequest.Found> asked
 @param String column
 !{String title = asked.answer().map(found -> new ShownRow(found.row(), texts).place()).orElse(texts.get("cells.row"));}
 @template.cells.frame(texts = texts, person = person, asked = asked, title = title, hasSheet = true, content = @`

@@ -1,4 +1,4 @@
-@import io.landfall.bot.cell.CellPages
+@import io.landfall.bot.lookup.Lookups
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.Replacement
@@ -6,7 +6,7 @@
 @import java.util.List
 @param Texts texts
 @param Person person
-@param CellPages.Lookup<SpellingsRequest.Groups> asked
+@param Lookups.Lookup<SpellingsRequest.Groups> asked
 @param String column
 @template.cells.frame(texts = texts, person = person, asked = asked, title = texts.get("cells.spellings", asked.contract().titleOf(column)), content = @`
 !{String path = "/datasets/" + asked.contract().dataset() + "/spellings/" + column;}

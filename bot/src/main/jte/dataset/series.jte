@@ -1,18 +1,16 @@
+@import io.landfall.bot.lookup.Lookups
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.json.Json
 @import io.landfall.engine.preview.SeriesRequest
 @import java.util.List
-@import java.util.Optional
 @param Texts texts
-@param String dataset
-@param String etag
-@param Optional<SeriesRequest.Found> found
-@param String failure
+@param Lookups.Lookup<SeriesRequest.Found> asked
+!{var found = asked.answer(); String failure = asked.message(); String dataset = asked.contract().dataset();}
 <div id="content">
   @if(found.isEmpty() && failure.isEmpty())
     <div data-pending></div>
   @else
-    <div data-etag="${etag}">
+    <div data-etag="${asked.etag()}">
       @if(!failure.isEmpty())<p class="hint">${texts.get("overview.series.failed", failure)}</p>@endif
       @if(found.isPresent() && !found.get().answers().isEmpty())
         <div class="message warning">

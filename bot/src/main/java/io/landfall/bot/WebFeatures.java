@@ -24,6 +24,7 @@ import io.landfall.bot.link.LinkButtons;
 import io.landfall.bot.link.LinkGate;
 import io.landfall.bot.link.LinkPage;
 import io.landfall.bot.link.LinkUploads;
+import io.landfall.bot.lookup.Lookups;
 import io.landfall.bot.manual.ManualPages;
 import io.landfall.bot.overview.ContractNotices;
 import io.landfall.bot.overview.FindNeeds;
@@ -76,8 +77,8 @@ final class WebFeatures {
                 new SamplePages(parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
                 new RejectPages(parts.database, parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
                 new SheetPages(parts.database, parts.files, parts.hdfs, parts.inbox, parts.worker, parts.webCommands),
-                new CellPages(parts.datasets, parts.histories, parts.workerAnswers, parts.webCommands),
-                new ContractNotices(parts.datasets, parts.histories, parts.workerAnswers),
+                new CellPages(parts.datasets, new Lookups(parts.histories, parts.workerAnswers), parts.webCommands),
+                new ContractNotices(parts.datasets, parts.histories, new Lookups(parts.histories, parts.workerAnswers)),
                 this::addLinks,
                 new HistoryPages(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
                 new PeriodPages(

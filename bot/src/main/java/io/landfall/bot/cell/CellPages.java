@@ -2,29 +2,25 @@ package io.landfall.bot.cell;
 
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
-import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.dataset.Histories;
+import io.landfall.bot.lookup.Lookups;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
-import io.landfall.bot.web.WorkerAnswers;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.engine.preview.CorrectedRowsRequest;
 import io.landfall.engine.preview.RowRequest;
 import io.landfall.engine.preview.SpellingsRequest;
-import io.landfall.engine.worker.NoAnswerException;
 import io.landfall.engine.worker.WorkerRequest;
 import java.io.IOException;
 import java.util.List;
@@ -43,22 +39,12 @@ public final class CellPages implements WebFeature {
     private static final int MAX_LENGTH = 100_000;
 
     private final Datasets datasets;
-    private final Histories histories;
-    private final WorkerAnswers worker;
+    private final Lookups lookups;
     private final WebCommands commands;
 
-    /**
-     * What the worker has found for a page.
-     *
-     * @param message why there is nothing; empty if the page should ask again
-     */
-    public record Lookup<A>(DatasetContract contract, String etag, Optional<A> answer, String message) {}
-
-    /** Takes its parts. */
-    public CellPages(Datasets datasets, Histories histories, WorkerAnswers worker, WebCommands commands) {
+    public CellPages(Datasets datasets, Lookups lookups, WebCommands commands) {
         this.datasets = datasets;
-        this.histories = histories;
-        this.worker = worker;
+        this.lookups = lookups;
         this.commands = commands;
     }
 
@@ -100,24 +86,10 @@ public final class CellPages implements WebFeature {
         show(context, "cells/spellings", new SpellingsRequest(contract(context).dataset(), column), column);
     }
 
-    /** An open page has the worker read again only after a change of its dataset. */
     private <A> void show(Context context, String page, WorkerRequest<A> request, String column)
             throws IOException, InterruptedException {
-        DatasetContract contract = contract(context);
-        String etag =
-                "\"" + histories.readNewest(contract.dataset(), DatasetState::number) + "-" + contract.sha256() + "\"";
-        if (etag.equals(context.header("If-None-Match"))) {
-            context.status(HttpStatus.NOT_MODIFIED);
-            return;
-        }
-        Lookup<A> asked;
-        try {
-            asked = new Lookup<>(contract, etag, worker.await(context, request, etag, WorkerAnswers.PAGE_TIMEOUT), "");
-        } catch (NoAnswerException e) {
-            asked = new Lookup<>(
-                    contract, etag, Optional.empty(), Pages.texts(context).said(e.coded()));
-        }
-        Pages.show(context, page, Map.of("asked", asked, "column", column));
+        lookups.ask(context, contract(context), request)
+                .ifPresent(asked -> Pages.show(context, page, Map.of("asked", asked, "column", column)));
     }
 
     /** The form has each cell as it was shown too, so that only changed ones are sent. */
