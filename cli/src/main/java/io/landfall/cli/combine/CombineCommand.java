@@ -173,7 +173,7 @@ public final class CombineCommand implements Callable<Integer> {
     }
 
     private static String missing(Result result, boolean tookRecommended) {
-        int files = result.remarks().refused.size() + result.remarks().waiting.size();
+        long files = result.remarks().missingFiles();
         return (files == 0 ? "The result is not final." : "The result lacks " + Summary.count(files, "file") + ".")
                 + (result.hasOpenQuestions()
                         ? tookRecommended
@@ -182,6 +182,9 @@ public final class CombineCommand implements Callable<Integer> {
                         : "")
                 + (result.remarks().refused.isEmpty()
                         ? ""
-                        : " Correct the files that can't be read, or move them out of the folder.");
+                        : " Correct the files that can't be read, or move them out of the folder.")
+                + (result.remarks().splitOff.isEmpty()
+                        ? ""
+                        : " Some months went into another table. Give their files the same headers, or other names if they are of another kind.");
     }
 }

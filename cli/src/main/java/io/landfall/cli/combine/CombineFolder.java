@@ -102,7 +102,6 @@ final class CombineFolder {
             loadDuckDb();
         }
         List<Plan> plans = given.isPresent() ? List.of(new Plan(given.get(), Set.copyOf(names))) : draft(files, names);
-        remarks.addSplitSeries(plans.stream().map(Plan::files).toList());
         try (Scratch scratch = new Scratch();
                 DirectJob job = new DirectJob(root, scratch.folder(), progress)) {
             List<WriteTable> writers = new ArrayList<>();
@@ -120,7 +119,9 @@ final class CombineFolder {
                 others.removeAll(plan.files());
                 writers.add(new WriteTable(job, scratch, contract, history, file, others));
             }
-            Result result = result(writers.stream().map(WriteTable::table).toList(), contractFile);
+            List<Table> tables = writers.stream().map(WriteTable::table).toList();
+            SplitSeries.find(tables, plans.stream().map(Plan::files).toList(), remarks);
+            Result result = result(tables, contractFile);
             progress.clear();
             if (!isAccepted.test(result)) {
                 return Optional.empty();

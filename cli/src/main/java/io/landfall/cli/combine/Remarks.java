@@ -10,19 +10,18 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.date.FileDates;
-import io.landfall.engine.draft.FileKind;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.DatasetChecks;
 import io.landfall.engine.preview.ZoneRequest;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What people must know about single files beside the totals. Each map is by the files' paths below the folder. */
 final class Remarks {
@@ -44,31 +43,15 @@ final class Remarks {
     /** Of those that count. */
     final Map<String, CheckList> checks = new TreeMap<>();
 
-    boolean lacksRows() {
-        return !refused.isEmpty() || !waiting.isEmpty();
-    }
+    /** They continue one table by their names and months, but their headers put them into another. */
+    final Set<String> splitOff = new TreeSet<>();
 
-    /** Warns of files that are named like those of an earlier table, since its totals may lack them. */
-    void addSplitSeries(List<Set<String>> tables) {
-        Map<String, String> earlier = new HashMap<>();
-        for (int i = 1; i < tables.size(); i++) {
-            tables.get(i - 1).stream().sorted().forEach(name -> earlier.putIfAbsent(series(name), name));
-            for (String name : tables.get(i)) {
-                String like = earlier.get(series(name));
-                if (like != null) {
-                    warnings.put(
-                            name,
-                            "named like " + like
-                                    + ", but in another table, since the headers differ. If they are one table, give them the same headers");
-                }
-            }
-        }
-    }
-
-    /** A name without its periods; with its folders if nothing else is left. */
-    private static String series(String path) {
-        String stem = FileDates.withoutPeriods(FileKind.stem(path));
-        return stem.chars().anyMatch(Character::isLetter) ? stem : FileDates.withoutPeriods(path);
+    /** How many files a total lacks. */
+    long missingFiles() {
+        return Stream.of(refused.keySet(), waiting.keySet(), splitOff)
+                .flatMap(Set::stream)
+                .distinct()
+                .count();
     }
 
     /** Adds the notice on offsets that disagree with the zone of a dataset, under the name of its contract. */

@@ -10,6 +10,6 @@ record Result(List<Table> tables, List<Interview.Decision> decisions, Remarks re
     }
 
     boolean isComplete() {
-        return !hasOpenQuestions() && !remarks.lacksRows();
+        return !hasOpenQuestions() && remarks.missingFiles() == 0;
     }
 }

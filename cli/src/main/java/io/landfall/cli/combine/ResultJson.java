@@ -73,6 +73,7 @@ final class ResultJson {
         ArrayNode amounts = json.putObject("missing")
                 .put("waitingFiles", table.own(remarks.waiting).size())
                 .put("refusedFiles", table.own(remarks.refused).size())
+                .put("filesInOtherTables", table.otherFiles().size())
                 .put("rejectedRows", table.rejected())
                 .putArray("amounts");
         table.held()

@@ -49,7 +49,7 @@ final class Review {
         terminal.complain(terminal.strong(Terminal.plain(table.contract().title())) + ": " + sentences.size());
         sentences.understood().forEach(sentence -> terminal.complain("  " + Terminal.plain(sentence)));
         terminal.complain("  " + terminal.strong(Terminal.plain(sentences.sums())));
-        sentences.missing(remarks).ifPresent(text -> terminal.complain("  " + terminal.bad(Terminal.plain(text))));
+        sentences.missing(remarks).forEach(text -> terminal.complain("  " + terminal.bad(Terminal.plain(text))));
         terminal.complain("");
     }
 

@@ -114,8 +114,20 @@ record Sentences(Table table) {
                 .collect(Collectors.joining(" and "));
     }
 
-    /** Empty if no file and no row is missing. */
-    Optional<String> missing(Remarks remarks) {
+    /** What the totals lack; empty if they are those of the whole folder. */
+    List<String> missing(Remarks remarks) {
+        return Stream.concat(uncounted(remarks).stream(), elsewhere().stream()).toList();
+    }
+
+    private Optional<String> elsewhere() {
+        List<String> others = table.otherFiles().stream().sorted().toList();
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Not in this table: " + Summary.count(others.size(), "file") + " with other headers ("
+                        + Phrases.first(others, Summary.MAX_NAMES).english() + ").");
+    }
+
+    private Optional<String> uncounted(Remarks remarks) {
         List<String> parts = new ArrayList<>();
         int waiting = table.own(remarks.waiting).size();
         int refused = table.own(remarks.refused).size();

@@ -4,6 +4,7 @@ import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.publish.table.AnswerFile;
@@ -15,8 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The result for people: the totals by period, what was decided, what is missing, and where the rows are. */
 final class Summary {
@@ -52,7 +53,7 @@ final class Summary {
         }
         Remarks remarks = result.remarks();
         section("Notes", grouped(remarks.notes), MAX_REMARKS);
-        section("Checks", checked(remarks.checks), MAX_REMARKS);
+        section("Checks", checked(remarks.checks), Integer.MAX_VALUE);
         section("Not counted", byText(remarks.leftOut), MAX_REMARKS);
         section(terminal.busy("Counted, but worth a look"), byText(remarks.warnings), MAX_REMARKS);
         section(
@@ -76,26 +77,25 @@ final class Summary {
         result.savedContracts().forEach(file -> terminal.say("Wrote the contract to " + shown(file)));
     }
 
-    /** Files with the same result share a line. The faults of failed checks are among the warnings. */
-    private static List<String> checked(Map<String, CheckList> checks) {
-        Map<String, List<String>> files = new TreeMap<>();
-        checks.forEach((file, list) ->
-                files.computeIfAbsent(result(list), any -> new ArrayList<>()).add(file));
+    /** A line for each check that applies to a file. The faults of failed checks are among the warnings. */
+    static List<String> checked(Map<String, CheckList> checks) {
+        Map<Check.Kind, Map<Check.State, List<String>>> files = new TreeMap<>();
+        checks.forEach((file, list) -> list.checks().stream()
+                .filter(check -> check.state() != Check.State.NOT_APPLICABLE)
+                .forEach(check -> files.computeIfAbsent(check.kind(), any -> new TreeMap<>())
+                        .computeIfAbsent(check.state(), any -> new ArrayList<>())
+                        .add(file)));
         return files.entrySet().stream()
-                .map(each -> (each.getValue().size() > MAX_NAMES
-                                ? count(each.getValue().size(), "file")
-                                : String.join(", ", each.getValue()))
-                        + ": " + each.getKey())
+                .map(kind -> CheckList.claim(kind.getKey()).english() + ": "
+                        + kind.getValue().entrySet().stream()
+                                .map(state -> result(state.getKey(), state.getValue()))
+                                .collect(Collectors.joining("; ")))
                 .toList();
     }
 
-    private static String result(CheckList checks) {
-        return checks.failures().isEmpty()
-                ? checks.withoutFailures()
-                        .ifAny()
-                        .orElse(CheckList.called(checks.state()))
-                        .english()
-                : "failed, see below";
+    private static String result(Check.State state, List<String> files) {
+        return CheckList.called(state).english() + " for "
+                + (state != Check.State.HOLDS && files.size() == 1 ? files.get(0) : count(files.size(), "file"));
     }
 
     private static String sheets(Table table) {
@@ -120,9 +120,9 @@ final class Summary {
         if (rules.form().isEmpty() && table.figures().size() > MAX_FIGURES) {
             terminal.say(terminal.dim("  --json has " + count(table.figures().size() - MAX_FIGURES, "more total")));
         }
-        Optional<String> missing = sentences.missing(remarks);
-        missing.ifPresent(text -> terminal.say("  " + terminal.bad(Terminal.plain(text))));
-        if (rules.form().isEmpty() || missing.isPresent()) {
+        List<String> missing = sentences.missing(remarks);
+        missing.forEach(text -> terminal.say("  " + terminal.bad(Terminal.plain(text))));
+        if (rules.form().isEmpty() || !missing.isEmpty()) {
             terminal.say("");
         }
     }

@@ -48,8 +48,8 @@ record Table(
     }
 
     /** Without the remarks on files of other tables. */
-    Map<String, String> own(Map<String, String> byFile) {
-        Map<String, String> own = new TreeMap<>(byFile);
+    <T> Map<String, T> own(Map<String, T> byFile) {
+        Map<String, T> own = new TreeMap<>(byFile);
         own.keySet().removeAll(otherFiles);
         return own;
     }

@@ -5,6 +5,7 @@ import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.total.ZoneNames;
+import io.landfall.contract.reading.Check;
 import io.landfall.engine.history.rows.MonthTotals;
 import io.landfall.engine.storage.CountingFile;
 import io.landfall.publish.table.RowsWorkbook.Line;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 final class TotalsSheet {
     private final Table table;
     private final Remarks remarks;
+    private final List<Table> tables;
     private final List<Measure> sums;
     private final List<Line> lines = new ArrayList<>();
     private final Set<String> listed = new HashSet<>();
@@ -30,6 +32,7 @@ final class TotalsSheet {
     TotalsSheet(Table table, Result result) {
         TotalRules rules = TotalRules.of(table.contract());
         this.table = table;
+        this.tables = result.tables();
         this.remarks = result.remarks();
         this.sums = rules.measures().stream()
                 .filter(measure -> rules.form().isEmpty() && measure.summary() == Measure.Summary.SUM)
@@ -41,7 +44,7 @@ final class TotalsSheet {
         rules.zoneOfRows()
                 .ifPresent(zone -> add(Line.Style.PLAIN, ZoneNames.beside(zone).english()));
         PeriodTotals.of(table, Integer.MAX_VALUE).forEach(this::add);
-        sentences.missing(remarks).ifPresent(missing -> add(Line.Style.WARNING, missing));
+        sentences.missing(remarks).forEach(missing -> add(Line.Style.WARNING, missing));
         if (result.hasOpenQuestions()) {
             add(Line.Style.WARNING, "The result is not final, since a question is open.");
         }
@@ -75,18 +78,23 @@ final class TotalsSheet {
                         .mapToLong(Long::longValue)
                         .sum())));
         sums.forEach(measure -> cells.add(sum(measure, totals)));
-        cells.add(BigDecimal.valueOf(file.entry().rows().quarantined()));
+        long rejected = file.entry().rows().quarantined();
+        cells.add(BigDecimal.valueOf(rejected));
         cells.add(
                 isAmber && checks.failures().isEmpty()
                         ? "Worth a look"
                         : checks.title().english());
         cells.add(Stream.of(
                         remarks.warnings.getOrDefault(name, ""),
+                        rejected > 0
+                                ? "its rejected rows are in "
+                                        + table.rejectedFile().getFileName()
+                                : "",
                         remarks.leftOut.getOrDefault(name, ""),
-                        checks.withoutFailures().english())
+                        checks.claims(Check.State.NOT_CHECKED).english())
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; ")));
-        lines.add(new Line(isAmber ? Line.Style.WARNING : Line.Style.PLAIN, cells));
+        lines.add(new Line(isAmber || rejected > 0 ? Line.Style.WARNING : Line.Style.PLAIN, cells));
         listed.add(name);
     }
 
@@ -109,22 +117,33 @@ final class TotalsSheet {
         return total.value().orElse(BigDecimal.ZERO);
     }
 
-    /** Ends the list with the files that don't count. */
+    /** Ends the list with the files that don't count here, and adds what was checked. */
     List<Line> finish() {
         addUncounted(remarks.waiting, "Missing: a question is open", Line.Style.WARNING);
         addUncounted(remarks.refused, "Missing: can't be read", Line.Style.WARNING);
         addUncounted(remarks.leftOut, "Not counted", Line.Style.PLAIN);
+        for (String name : table.otherFiles().stream().sorted().toList()) {
+            tables.stream()
+                    .filter(other -> !other.otherFiles().contains(name))
+                    .forEach(other -> addUncounted(
+                            name, "In another table", "see " + other.file().getFileName(), Line.Style.WARNING));
+        }
+        add(Line.Style.PLAIN, "");
+        add(Line.Style.BOLD, "Checks");
+        Summary.checked(table.own(remarks.checks)).forEach(check -> add(Line.Style.PLAIN, check));
         return lines;
     }
 
     private void addUncounted(Map<String, String> reasons, String state, Line.Style style) {
-        table.own(reasons).forEach((name, why) -> {
-            if (listed.add(name)) {
-                List<Object> cells = new ArrayList<>(List.of(name));
-                cells.addAll(Collections.nCopies(sums.size() + 2, ""));
-                cells.addAll(List.of(state, why));
-                lines.add(new Line(style, cells));
-            }
-        });
+        table.own(reasons).forEach((name, why) -> addUncounted(name, state, why, style));
+    }
+
+    private void addUncounted(String name, String state, String why, Line.Style style) {
+        if (listed.add(name)) {
+            List<Object> cells = new ArrayList<>(List.of(name));
+            cells.addAll(Collections.nCopies(sums.size() + 2, ""));
+            cells.addAll(List.of(state, why));
+            lines.add(new Line(style, cells));
+        }
     }
 }

@@ -56,7 +56,10 @@ class CombineChecksTest {
                 .containsExactly("april.csv holds", "march.csv fails");
         assertThat(result.get("warnings")).singleElement().asString().contains("march.csv", "20.25 of 'amount'");
         assertThat(combine("in", "--out", "all.csv", "--contract", "sales.odcs.yaml"))
-                .contains("april.csv: passed: no row is a sum of others", "march.csv: failed")
+                .contains(
+                        "  no row is a sum of others: passed for 1 file\n",
+                        "  no figures are left out: passed for 2 files\n",
+                        "file's total: failed for march.csv\n")
                 .containsOnlyOnce("20.25 of 'amount'");
     }
 

@@ -473,18 +473,6 @@ class CombineCommandTest {
     }
 
     @Test
-    void aMonthThatGoesIntoAnotherTableGetsAWarning() throws IOException {
-        file("sales 2026-03.csv", MARCH);
-        file("sales 2026-04.csv", APRIL);
-        file("sales 2026-05.csv", "Nr,Tag,Notiz,Betrag\n7,2026-05-01,g,70.00\n");
-
-        assertThat(texts(combine(0, "--yes").get("warnings")))
-                .singleElement()
-                .asString()
-                .startsWith("sales 2026-05.csv: named like sales 2026-03.csv");
-    }
-
-    @Test
     void aTextIsNoFormulaInCsvAndStaysExactInParquet() throws Exception {
         file("=a.csv", HEADER + "1,2026-03-01,=1+1,-10.00\n");
 

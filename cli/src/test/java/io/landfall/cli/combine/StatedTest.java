@@ -210,7 +210,7 @@ class StatedTest {
                 .contains("619.85\n  Missing: 1 file that can't be read; "
                         + "3 rejected rows with 1,230.50 in \"Amount\", not counting 1 unreadable value.\n");
         assertThat(json(3, "--out all.parquet --yes").get("missing"))
-                .hasToString("{\"waitingFiles\":0,\"refusedFiles\":1,\"rejectedRows\":3,"
+                .hasToString("{\"waitingFiles\":0,\"refusedFiles\":1,\"filesInOtherTables\":0,\"rejectedRows\":3,"
                         + "\"amounts\":[{\"column\":\"Amount\",\"amount\":\"1230.50\",\"unreadableRows\":1}]}");
     }
 
@@ -234,6 +234,20 @@ class StatedTest {
                             "|catch 2026-05.csv|2|405.75|0|",
                             "|catch 2026-07.csv|50|50.00|3|",
                             "|=catch 2026-08.csv|Missing: ");
+        }
+    }
+
+    @Test
+    void eachTotalNamesTheFilesOfOtherTables() throws IOException {
+        file("fuel.csv", "Pump,Supplier,Cost\nEast,Brine,40.50\nWest,Kelp,17.25\n");
+        String lacking = "Not in this table: 1 file with other headers (fuel.csv).";
+
+        assertThat(combine(0, "--out all.xlsx --yes"))
+                .contains("569.85\n  " + lacking, "57.75\n  Not in this table: 2 files");
+        try (FileSystem workbook = FileSystems.newFileSystem(root.resolve("all.xlsx"))) {
+            assertThat(Files.readString(workbook.getPath("xl/worksheets/sheet2.xml"))
+                            .replaceAll("(<[^>]*>)+", "|"))
+                    .contains("|569.85|" + lacking, "|fuel.csv|In another table|see all.");
         }
     }
 

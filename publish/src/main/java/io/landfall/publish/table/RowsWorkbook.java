@@ -152,9 +152,13 @@ public final class RowsWorkbook implements Closeable {
         }
     }
 
-    /** Writes a sheet of lines. A header above a number is aligned with it. */
+    /** Writes a sheet of lines that prints one page wide. A header above a number is aligned with it. */
     public void sheet(String title, List<Line> lines) throws IOException {
         Worksheet sheet = workbook.newWorksheet(title);
+        sheet.pageOrientation("landscape");
+        sheet.setFitToPage(true);
+        sheet.fitToWidth((short) 1);
+        sheet.fitToHeight((short) 0);
         Map<Integer, Integer> widths = new HashMap<>();
         for (int row = 0; row < lines.size(); row++) {
             Line line = lines.get(row);
@@ -164,7 +168,11 @@ public final class RowsWorkbook implements Closeable {
                 if (!cell.equals("")) {
                     write(sheet, row, i, cell, "");
                 }
-                StyleSetter style = styled(sheet.style(row, i), line.style());
+                // Without a named font, LibreOffice shows plain and styled cells in different ones.
+                StyleSetter style = styled(sheet.style(row, i), line.style())
+                        .fontName("Arial")
+                        .verticalAlignment("top")
+                        .wrapText(line.cells().size() > 1);
                 if (cell instanceof BigDecimal number) {
                     style.format(integerFormat + (number.scale() > 0 ? "." + "0".repeat(number.scale()) : ""));
                 } else if (i > 0) {

@@ -48,7 +48,12 @@ public record CheckList(List<Check> checks) {
 
     /** What passed and what was not checked, on one line; empty if there is neither. */
     public Message withoutFailures() {
-        return Message.all(Stream.of(State.HOLDS, State.NOT_CHECKED)
+        return claims(State.HOLDS, State.NOT_CHECKED);
+    }
+
+    /** The checks that are in these states, on one line. */
+    public Message claims(State... states) {
+        return Message.all(Stream.of(states)
                 .filter(state -> !in(state).isEmpty())
                 .map(state -> Message.of("check.group")
                         .with("state", called(state))

@@ -1,0 +1,65 @@
+package io.landfall.cli.combine;
+
+import io.landfall.engine.date.FileDates;
+import io.landfall.engine.draft.FileKind;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds files that are named like those of another table, since the totals of that table may lack them. */
+final class SplitSeries {
+    private SplitSeries() {}
+
+    /** Warns of each such file, and marks those that continue the other table. {@code files} has the names of each table's files. */
+    static void find(List<Table> tables, List<Set<String>> files, Remarks remarks) {
+        Map<String, String> warnings = new HashMap<>();
+        for (int first = 0; first < tables.size() - 1; first++) {
+            Map<String, String> examples = new HashMap<>();
+            files.get(first).stream().sorted().forEach(name -> examples.putIfAbsent(series(name), name));
+            Set<String> paths =
+                    files.get(first).stream().map(FileDates::withoutPeriods).collect(Collectors.toSet());
+            for (int second = first + 1; second < tables.size(); second++) {
+                boolean continues = haveTotalsOfOtherMonths(tables.get(first), tables.get(second));
+                for (String name : files.get(second)) {
+                    String like = examples.get(series(name));
+                    if (like == null) {
+                        continue;
+                    }
+                    warnings.putIfAbsent(
+                            name,
+                            "named like " + like
+                                    + ", but in another table, since the headers differ. If they are one table, give them the same headers");
+                    if (continues && paths.contains(FileDates.withoutPeriods(name))) {
+                        remarks.splitOff.add(name);
+                    }
+                }
+            }
+        }
+        warnings.forEach((name, text) -> remarks.warnings.merge(name, text, (own, split) -> split + "; " + own));
+    }
+
+    /** Two kinds of tables cover the same months. The parts of one table share at most the month in which its headers changed. */
+    private static boolean haveTotalsOfOtherMonths(Table first, Table second) {
+        Set<String> shared = months(first);
+        shared.retainAll(months(second));
+        return !first.figures().isEmpty()
+                && !second.figures().isEmpty()
+                && shared.size() <= 1
+                && shared.size() < Math.min(months(first).size(), months(second).size());
+    }
+
+    private static Set<String> months(Table table) {
+        Set<String> months = new HashSet<>(table.months().keySet());
+        months.remove("");
+        return months;
+    }
+
+    /** A name without its periods; with its folders if nothing else is left. */
+    private static String series(String path) {
+        String stem = FileDates.withoutPeriods(FileKind.stem(path));
+        return stem.chars().anyMatch(Character::isLetter) ? stem : FileDates.withoutPeriods(path);
+    }
+}
