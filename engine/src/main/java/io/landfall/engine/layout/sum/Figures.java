@@ -35,6 +35,7 @@ public final class Figures {
     private int[] rows = new int[0];
     private int size;
     private boolean isFolded;
+    private boolean hasOrderedTimes = true;
 
     /** Has a column for each field of numbers. */
     public Figures(List<CellKind> kinds) {
@@ -57,7 +58,7 @@ public final class Figures {
     /** Adds a line. Its time is equal for lines of the same date, and 0 if it has none. */
     public void add(double[] cells, long time) {
         if (size == times.length) {
-            int capacity = Math.max(32, size + size / 2);
+            int capacity = Math.max(128, size + size / 2);
             Arrays.setAll(values, column -> Arrays.copyOf(values[column], capacity));
             times = Arrays.copyOf(times, capacity);
             rows = Arrays.copyOf(rows, capacity);
@@ -69,6 +70,7 @@ public final class Figures {
                 unreadable[column].set(size);
             }
         }
+        hasOrderedTimes &= time != 0 && (size == 0 || time >= times[size - 1]);
         times[size] = time;
         rows[size++] = 1;
     }
@@ -157,6 +159,11 @@ public final class Figures {
 
     boolean isUnreadable(int line, int column) {
         return unreadable[column].get(line);
+    }
+
+    /** Whether each line has a time, and none is earlier than the one before. */
+    boolean hasOrderedTimes() {
+        return hasOrderedTimes;
     }
 
     long time(int line) {

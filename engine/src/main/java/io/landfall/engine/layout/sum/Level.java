@@ -121,19 +121,16 @@ final class Level {
 
     /** A bit for each length of run, at most 63, that a line may be the sum of. A step of 1 takes the runs above it, -1 those below. */
     long nearRuns(int place, int step, int most, boolean mayMove) {
-        double[] wholes = new double[columns.length];
-        for (int column = 0; column < wholes.length; column++) {
-            wholes[column] = value(place, column);
-        }
         int longest = Math.min(most, step > 0 ? place : lines.length - 1 - place);
         long runs = 0;
         for (int count = 1, room = 1; count <= longest && room > 0; count++) {
             int from = step > 0 ? place - count : place + 1;
             room = 0; // generous, since a later part may be a return
-            for (int column = 0; column < wholes.length; column++) {
+            for (int column = 0; column < columns.length; column++) {
+                double whole = value(place, column);
                 double sum = before[column][from + count] - before[column][from];
-                room += Math.abs(wholes[column]) > 0 ? (Math.abs(sum) < 1.5 * Math.abs(wholes[column]) ? 3 : -1) : 0;
-                runs |= mayMove || isNear(wholes[column], sum, column) ? 1L << count : 0;
+                room += Math.abs(whole) > 0 ? (Math.abs(sum) < 1.5 * Math.abs(whole) ? 3 : -1) : 0;
+                runs |= mayMove || isNear(whole, sum, column) ? 1L << count : 0;
             }
         }
         return runs;

@@ -36,6 +36,7 @@ final class Matches {
     private final Clues clues;
     private final Map<Integer, Double> sums;
     private final BitSet known;
+    private final boolean[] hinted;
 
     /** The longer a table is, the more of its lines are sums by chance. */
     private final double leastAdrift;
@@ -66,6 +67,10 @@ final class Matches {
         this.sums = sums;
         this.known = known;
         this.leastAdrift = Math.max(0, Math.log10(level.size()) - 2);
+        this.hinted = new boolean[level.size()];
+        for (int place = 0; place < hinted.length; place++) {
+            hinted[place] = clues.hint(level.line(place)) >= Clues.HINTED;
+        }
         scan(0, 1);
         scan(level.size() - 1, -1);
     }
@@ -140,7 +145,14 @@ final class Matches {
     }
 
     private void compareNearby(int place, int step) {
-        for (long runs = level.nearRuns(place, step, WINDOW, mayMove(place)); runs != 0; runs &= runs - 1) {
+        // Where times are in order, no run beyond the line's own time can match.
+        int longest = figures.hasOrderedTimes() ? 1 : WINDOW;
+        for (int far = place - 2 * step;
+                longest < WINDOW && far >= 0 && far < level.size() && hasTimeOf(place, far);
+                far -= step) {
+            longest++;
+        }
+        for (long runs = level.nearRuns(place, step, longest, mayMove(place)); runs != 0; runs &= runs - 1) {
             int count = Long.numberOfTrailingZeros(runs);
             // The sums of longer and longer runs pass any large number at some place.
             compare(place, place - step * count, COST_ELSEWHERE + 2 * Math.log10(Math.max(1, count / 3.0)));
@@ -161,7 +173,7 @@ final class Matches {
     }
 
     private boolean isHinted(int place) {
-        return clues.hint(level.line(place)) >= Clues.HINTED;
+        return hinted[place];
     }
 
     private boolean isSum(int place) {

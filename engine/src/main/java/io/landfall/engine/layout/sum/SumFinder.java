@@ -78,7 +78,7 @@ public final class SumFinder {
         Clues rest = new Without(clues, chance);
         List<Sum> likely = List.of();
         for (int attempt = 0; attempt < 3; attempt++) {
-            List<Sum> weighed = new SumFinder(figures, rest).weighed();
+            List<Sum> weighed = new SumFinder(figures, chance.isEmpty() ? clues : rest).weighed();
             BitSet kept = new BitSet();
             weighed.stream().filter(sum -> isLikely(sum, clues)).forEach(sum -> kept.set(sum.line()));
             likely = weighed.stream().filter(sum -> kept.get(sum.line())).toList();
