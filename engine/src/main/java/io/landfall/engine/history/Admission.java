@@ -39,7 +39,7 @@ final class Admission {
         this.displacement = displacement;
         this.succession = succession;
         this.deliveries = new Deliveries(rules, displacement, succession);
-        this.moves = new Moves(rules, displacement);
+        this.moves = new Moves(rules, displacement, succession);
         this.repetitions = new Repetitions(rules, rows);
         this.overlaps = new Overlaps(rules, rows, displacement, succession);
         this.doubts = new Doubts(rules, rows);

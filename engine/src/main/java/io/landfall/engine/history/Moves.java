@@ -11,9 +11,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Ends the version of a file that was moved to another sender, or renamed to another date. Its bytes are a new version there. A move
@@ -25,8 +30,10 @@ final class Moves {
 
     private final Rules rules;
     private final Displacement displacement;
+    private final Succession succession;
 
-    Moves(Rules rules, Displacement displacement) {
+    Moves(Rules rules, Displacement displacement, Succession succession) {
+        this.succession = succession;
         this.rules = rules;
         this.displacement = displacement;
     }
@@ -35,17 +42,17 @@ final class Moves {
     Optional<Finding> follow(Pending pending, Version version) throws IOException {
         Optional<Version> origin = origin(pending, version);
         if (origin.isEmpty()) {
-            return ofRefusedMove(pending, version);
+            return leftBehind(pending, version);
         }
         Version old = origin.get();
         if (isCertain(version, old)) {
             displacement.set(pending, old.id(), Status.REPLACED, version.id());
-            return Optional.empty();
+            return leftBehind(pending, version);
         }
         boolean isSavedAnew = !version.modified().equals(old.modified());
         return old.status() == Status.ACCEPTED && (!isSavedAnew || mayBeMended(version, old))
                 ? Optional.of(moved(version, old))
-                : Optional.empty();
+                : leftBehind(pending, version);
     }
 
     private Finding moved(Version version, Version old) {
@@ -60,41 +67,72 @@ final class Moves {
     }
 
     /** The version that an accepted one may have been moved from, and that still counts. Archiving both ends no open doubt. */
-    Optional<Finding> doubted(Pending pending, Version version) {
+    Optional<Finding> doubted(Pending pending, Version version) throws IOException {
         List<String> asked = version.decision()
                 .doubt()
                 .filter(doubt -> !doubt.options().isEmpty())
                 .map(Doubt::others)
                 .orElse(List.of());
-        return twins(pending, version).stream()
+        Optional<Finding> moved = twins(pending, version).stream()
                 .filter(old -> (pending.isInFolder(version) || asked.contains(old.id()))
                         && mayHaveMoved(pending, version, old))
                 .max(Comparator.comparing(old -> old.stored().sealedAt()))
                 .map(old -> moved(version, old).withoutRecommendation());
+        return moved.isPresent() || version.decision().doubt().isEmpty()
+                ? moved
+                : leftBehind(pending, version).filter(finding -> asksToSucceed(version, finding.other()));
+    }
+
+    private static boolean asksToSucceed(Version version, Version old) {
+        return version.decision()
+                .doubt()
+                .filter(doubt -> doubt.topic() == Doubt.Topic.NAME_REUSED
+                        && doubt.others().contains(old.id()))
+                .isPresent();
     }
 
     private boolean mayHaveMoved(Pending pending, Version version, Version old) {
         return version.stored().sealedAt().isAfter(old.stored().sealedAt())
                 && pending.counts(old)
-                && mayBeMended(version, old)
+                && (mayBeMended(version, old) || asksToSucceed(version, old))
                 && !pending.isInFolder(old)
                 && Links.between(version, old).isEmpty();
     }
 
-    /** If a file was left out where it had been moved to, it still counts for its old sender when it is edited. */
-    private Optional<Finding> ofRefusedMove(Pending pending, Version edit) {
-        return pending.at(edit.path()).stream()
-                .filter(moved ->
-                        moved.status() == Status.LEFT_OUT && !moved.id().equals(edit.id()))
-                .flatMap(moved -> twins(pending, moved).stream().filter(old -> isCertain(moved, old)))
-                .filter(old -> pending.counts(old)
-                        && !pending.isInFolder(old)
-                        && Succession.mayShareTime(edit, old)
-                        && Links.between(edit, old).isEmpty())
-                .findFirst()
-                .map(old -> Finding.ofSuccessor(
-                                rules, old, Message.of("doubt.moved-edited").with("file", old.name()))
-                        .withoutRecommendation());
+    /**
+     * Other content of a file that still counts under a former name. Either the move was not accepted before the file was edited, or an
+     * edit was not accepted before the file was moved. Both can happen several times.
+     */
+    private Optional<Finding> leftBehind(Pending pending, Version version) throws IOException {
+        Deque<Version> due = new ArrayDeque<>(beforeMove(pending, version));
+        Set<String> seen = new HashSet<>(Set.of(version.id()));
+        while (!due.isEmpty()) {
+            Version former = due.remove();
+            if (!seen.add(former.id()) || Links.between(version, former).isPresent()) {
+                continue;
+            }
+            if (former.status() != Status.ACCEPTED) {
+                due.addAll(succession.countingFor(pending, former));
+                due.addAll(beforeMove(pending, former));
+                // The question stays if the former name is used again.
+                pending.at(former.path()).stream()
+                        .filter(old -> asksToSucceed(version, old) && !pending.isInFolder(old))
+                        .forEach(due::add);
+            } else if (pending.counts(former)
+                    && !former.stored().sha256().equals(version.stored().sha256())) {
+                Message text = Message.of("doubt.moved-edited").with("file", former.name());
+                return Optional.of(Finding.ofSuccessor(rules, former, text).withoutRecommendation());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The versions from which this one was moved, or one of its earlier edits. */
+    private List<Version> beforeMove(Pending pending, Version version) {
+        return Stream.concat(Stream.of(version), Succession.endedEdits(pending, version))
+                .flatMap(moved ->
+                        sameBytes(pending, moved).filter(old -> isCertain(moved, old) && !pending.isInFolder(old)))
+                .toList();
     }
 
     /** Ends a version that has left the folder just after its bytes were accepted under another name. If it is unclear, that is amber. */
@@ -104,15 +142,24 @@ final class Moves {
             if (twin.status() == Status.ACCEPTED
                     && sealed.isAfter(old.stored().sealedAt())
                     && now.isBefore(sealed.plus(MAX_DELAY))
-                    && isCertain(twin, old)
+                    && twin.modified().equals(old.modified())
                     && origin(pending, twin).equals(Optional.of(old))) {
-                displacement.set(pending, old.id(), Status.REPLACED, twin.id());
-                return;
+                if (isCertain(twin, old)) {
+                    displacement.set(pending, old.id(), Status.REPLACED, twin.id());
+                    break;
+                }
+                Doubts.note(pending, twin.id(), List.of(moved(twin, old)));
             }
         }
         for (Version twin : twins(pending, old)) {
-            if (twin.status() == Status.ACCEPTED && mayHaveMoved(pending, twin, old) && pending.isInFolder(twin)) {
+            if (twin.status() != Status.ACCEPTED || !pending.isInFolder(twin)) {
+                continue;
+            }
+            if (mayHaveMoved(pending, twin, pending.get(old.id()))) {
                 Doubts.note(pending, twin.id(), List.of(moved(twin, old)));
+            } else if (isCertain(twin, old)) {
+                Doubts.note(
+                        pending, twin.id(), leftBehind(pending, twin).stream().toList());
             }
         }
     }
@@ -151,12 +198,15 @@ final class Moves {
     }
 
     private List<Version> twins(Pending pending, Version version) {
+        return sameBytes(pending, version).filter(Interventions::isActive).toList();
+    }
+
+    private Stream<Version> sameBytes(Pending pending, Version version) {
         if (!rules.hasSeries() || !rules.skipsCopies() || version.stored().rows() == 0) {
-            return List.of();
+            return Stream.empty();
         }
         return pending.withBytes(version.stored().sha256()).stream()
-                .filter(twin -> Interventions.isActive(twin) && !twin.path().equals(version.path()))
-                .toList();
+                .filter(twin -> twin.status() != Status.ERASED && !twin.path().equals(version.path()));
     }
 
     /** A file that is older than its new date may be last month's list, copied from an archive. */

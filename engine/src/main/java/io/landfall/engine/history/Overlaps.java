@@ -182,7 +182,7 @@ final class Overlaps {
                         .isEmpty();
     }
 
-    /** The later versions against which differing rows of a version lose. */
+    /** The later versions against which differing rows of a version lose, or equal ones that then count for another sender. */
     List<Finding> late(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
         if (!rules.is(SeriesRules.Kind.OVERLAPPING)
                 || rules.key().isEmpty()
@@ -198,8 +198,17 @@ final class Overlaps {
         for (Shared shared :
                 rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
             long differing = shared.mine().minus(shared.equal()).size();
-            if (differing > 0 && !Links.accepts(version, pending.get(shared.other()), differing)) {
-                found.add(Finding.of(Topic.LATE, pending.get(shared.other()), differing, Effect.AMBER, Answer.STORE));
+            Version other = pending.get(shared.other());
+            long keys = shared.mine().size();
+            if (differing > 0 && !Links.accepts(version, other, differing)) {
+                found.add(Finding.of(Topic.LATE, other, differing, Effect.AMBER, Answer.STORE));
+            } else if (differing == 0
+                    && Rules.areOfTwoSenders(version, other)
+                    && !Links.accepts(version, other, keys)
+                    && !Links.accepts(other, version, keys)) {
+                Message text =
+                        Message.of("doubt.foreign").with("file", other.name()).with("rows", keys);
+                found.add(new Finding(Topic.LATE, other, keys, Effect.AMBER, Answer.STORE, text));
             }
         }
         return found;

@@ -24,7 +24,7 @@ final class Sightings {
 
     Sightings(Rules rules, Displacement displacement, Admission admission, Succession succession) {
         this.succession = succession;
-        this.moves = new Moves(rules, displacement);
+        this.moves = new Moves(rules, displacement, succession);
         this.rules = rules;
         this.displacement = displacement;
         this.admission = admission;

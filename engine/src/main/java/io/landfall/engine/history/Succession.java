@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides what a version means for the earlier ones of its path: an edit, a further version, or a name that is used again. */
 final class Succession {
@@ -204,8 +205,16 @@ final class Succession {
         }
         Optional<Version> redated = redated(pending, version, Status.ACCEPTED);
         if (redated.isPresent()) {
-            Message text = Message.of("doubt.redated").with("file", Finding.named(redated.get()));
-            return List.of(Finding.ofSuccessor(rules, redated.get(), text));
+            Version wrong = redated.get();
+            return List.of(
+                    hasFigures(version, wrong)
+                            ? Finding.ofSuccessor(
+                                    rules, wrong, Message.of("doubt.redated").with("file", Finding.named(wrong)))
+                            : Finding.ofSuccessor(
+                                            rules,
+                                            wrong,
+                                            Message.of("doubt.name-reused").with("file", Finding.named(wrong)))
+                                    .withoutRecommendation());
         }
         // A path that has several versions was asked about before.
         if (relations.size() != 1
@@ -248,7 +257,24 @@ final class Succession {
         }
         boolean isMended = now.get().isBefore(then.get())
                 || now.get().withYear(then.get().getYear()).equals(then.get());
-        return isMended && hasFigures(version, last.orElseThrow()) ? last : Optional.empty();
+        if (!isMended) {
+            return Optional.empty();
+        }
+        // The file may have been edited again before anyone answered.
+        Version wrong = last.orElseThrow();
+        Optional<Version> mended = endedEdits(pending, version)
+                .filter(edit -> edit.modified().isAfter(wrong.modified()) && !mayShareTime(edit, wrong))
+                .min(Comparator.comparing(Version::modified));
+        return hasFigures(version, wrong) || (mended.isPresent() && hasFigures(mended.get(), wrong))
+                ? last
+                : Optional.empty();
+    }
+
+    /** The other contents of a version's path and time that were edited or left out. */
+    static Stream<Version> endedEdits(Pending pending, Version version) {
+        return pending.at(version.path()).stream()
+                .filter(other -> other.status() == Status.EDITED || other.status() == Status.LEFT_OUT)
+                .filter(other -> !other.id().equals(version.id()) && mayShareTime(version, other));
     }
 
     private static Optional<LocalDate> lastDay(Version version) {

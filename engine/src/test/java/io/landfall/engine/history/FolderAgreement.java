@@ -85,6 +85,11 @@ final class FolderAgreement {
         List<Row> surplus = living.counting();
         List<Row> differing = new ArrayList<>(fresh.counting());
         differing.removeIf(surplus::remove);
+        // Where such a file counts only in the living dataset, the fresh one still has the rows that it replaces.
+        Set<Integer> replaced = ids(surplus.stream()
+                .filter(row -> open.stream().anyMatch(content -> content.rows().contains(row)))
+                .toList());
+        differing.removeIf(row -> kind == Kind.CUMULATIVE && replaced.contains(row.id()));
         differing.addAll(surplus);
         // What the folder alone leaves open, the history may know.
         fresh.state.doubted().forEach(version -> open.add(fresh.content(version.id())));
