@@ -105,9 +105,6 @@ final class SaveForms implements FormCommands {
         FormSchedule schedule = parsed(request, Argument.SCHEDULE, FormSchedule.class, FormSchedule::times)
                 .or(() -> current.or(() -> restored).map(FormVersion::schedule))
                 .orElse(FormSchedule.NONE);
-        List<String> warnings = content.step() == Step.REMOVED || content.step() == Step.SCHEDULED
-                ? List.of()
-                : check(content.archive(), name, contract);
         byte[] zip = content.archive().zip();
         FormVersion version = new FormVersion(
                 contract.dataset(),
@@ -122,7 +119,11 @@ final class SaveForms implements FormCommands {
                 schedule,
                 id,
                 requester,
-                clock.instant());
+                clock.instant(),
+                sees(request, content.step(), restored.or(() -> current)));
+        List<String> warnings = content.step() == Step.REMOVED || content.step() == Step.SCHEDULED
+                ? List.of()
+                : check(content.archive(), name, contract);
         if (!files().exists(new Path(root, FormStore.archivePath(version.archive())))) {
             write(FormStore.archivePath(version.archive()), zip);
         }
@@ -130,6 +131,20 @@ final class SaveForms implements FormCommands {
         return warnings.isEmpty()
                 ? result(version)
                 : Message.of("builder.doubtful").with("saved", result(version)).with("warnings", warnings);
+    }
+
+    /** New content reads what its author may see. Restoring gives it no more than that, and no more than the restorer may see. */
+    private static Optional<List<String>> sees(Request request, Step step, Optional<FormVersion> earlier) {
+        Optional<List<String>> given = request.find(Argument.SEES).map(names -> List.of(names.split(",", -1)));
+        return switch (step) {
+            case BUILT, COPIED, UPLOADED -> given;
+            case SCHEDULED, REMOVED -> earlier.flatMap(FormVersion::sees);
+            case RESTORED ->
+                given.map(names -> names.stream()
+                                .filter(earlier.orElseThrow()::mayRead)
+                                .toList())
+                        .or(() -> earlier.flatMap(FormVersion::sees));
+        };
     }
 
     private Content content(Request request, DatasetContract contract, Optional<FormVersion> current, FormStore store)

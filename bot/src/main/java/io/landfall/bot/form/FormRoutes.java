@@ -5,7 +5,9 @@ import io.javalin.http.Handler;
 import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.person.Person;
 import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.Visitors;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
@@ -36,7 +38,10 @@ record FormRoutes(Datasets datasets, FormStore store) {
         String form = Optional.of(context.pathParam("form"))
                 .filter(Argument.FORM::accepts)
                 .orElseThrow(NotFoundResponse::new);
-        return Verb.FORM.with(Argument.DATASET, contract(context).dataset()).with(Argument.FORM, form);
+        Request request =
+                Verb.FORM.with(Argument.DATASET, contract(context).dataset()).with(Argument.FORM, form);
+        Person author = Visitors.of(context);
+        return author.seesAll() ? request : request.with(Argument.SEES, String.join(",", author.datasets()));
     }
 
     static String newId() {

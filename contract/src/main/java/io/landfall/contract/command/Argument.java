@@ -91,6 +91,7 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     public static final Argument<String> UPLOAD = text("upload", Message.of("builder.argument.upload"), ID);
     public static final Argument<Integer> VERSION =
             new Argument<>("version", Message.of("builder.argument.version"), "[1-9][0-9]{0,5}", Integer::valueOf);
+    public static final Argument<String> SEES = text("sees", Message.of("builder.argument.sees"), ANY);
     public static final Argument<Boolean> REMOVE = flag("remove");
     public static final Argument<Boolean> DRY_RUN = flag("dryRun");
     public static final Argument<Duration> OLDER = new Argument<>(

@@ -249,7 +249,14 @@ public enum Verb {
             SENDER,
             Message.of("builder.verb"),
             List.of(DATASET, Argument.FORM),
-            List.of(Argument.PLAN, Argument.SCHEDULE, Argument.UPLOAD, TITLE, Argument.VERSION, Argument.REMOVE)),
+            List.of(
+                    Argument.PLAN,
+                    Argument.SCHEDULE,
+                    Argument.UPLOAD,
+                    TITLE,
+                    Argument.VERSION,
+                    Argument.REMOVE,
+                    Argument.SEES)),
     REDEPLOY(DEPLOYER, ADMIN, Message.of("verb.redeploy"), List.of(), List.of(RELEASE), TERMINAL, CHAT, CONFIRMED),
     ROLLBACK(
             DEPLOYER,

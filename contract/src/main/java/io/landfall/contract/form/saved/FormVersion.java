@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param plan what its queries were made from, unless they were uploaded
  * @param hasOwnTemplate whether a new plan would replace an uploaded template
  * @param command id of the command that made it
+ * @param sees the only datasets that its author may see, and so its marks may read; empty: all
  */
 public record FormVersion(
         String dataset,
@@ -32,10 +33,53 @@ public record FormVersion(
         FormSchedule schedule,
         String command,
         String requestedBy,
-        Instant at) {
+        Instant at,
+        Optional<List<String>> sees) {
     /** Copies the list. */
     public FormVersion {
         files = List.copyOf(files);
+    }
+
+    /** Of an author who sees all datasets. */
+    public FormVersion(
+            String dataset,
+            String form,
+            int number,
+            Step step,
+            String title,
+            String archive,
+            List<String> files,
+            Optional<ReportPlan> plan,
+            boolean hasOwnTemplate,
+            FormSchedule schedule,
+            String command,
+            String requestedBy,
+            Instant at) {
+        this(
+                dataset,
+                form,
+                number,
+                step,
+                title,
+                archive,
+                files,
+                plan,
+                hasOwnTemplate,
+                schedule,
+                command,
+                requestedBy,
+                at,
+                Optional.empty());
+    }
+
+    /** Whether it is a Word or Excel file alone, with marks in people's words. */
+    public boolean hasOnlyMarks() {
+        return plan.isEmpty() && files.stream().allMatch(FormArchive::isTemplate);
+    }
+
+    /** Whether its figures may read a dataset. */
+    public boolean mayRead(String other) {
+        return sees.map(names -> names.contains(other)).orElse(true);
     }
 
     /** What led to a version. */
