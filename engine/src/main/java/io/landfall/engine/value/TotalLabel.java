@@ -20,8 +20,8 @@ public enum TotalLabel {
 
     private static final int MAX_LENGTH = 120;
 
-    /** A name such as "Итого-Сервис", but not "Sub-total". */
-    private static final Pattern COMPOUND = Pattern.compile("\\p{L}{4,}-\\p{Lu}\\p{L}+ ");
+    /** A name such as "Итого-Сервис" or a code such as "SUM-77", but not "Sub-total". */
+    private static final Pattern COMPOUND = Pattern.compile("\\p{L}{4,}-\\p{Lu}\\p{L}+ |\\p{L}+[-_/]\\d");
 
     /** The first words of all labels. */
     private static final Set<String> FIRST_WORDS = Stream.of(Meaning.TOTAL, Meaning.SURE_TOTAL, Meaning.MEAN)

@@ -169,6 +169,24 @@ class WholeReadingsTest {
         assertThat(Reading.recommended(SERIES, text).rows()).hasSize(7);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SUM-77", "Total care set"})
+    void keepsALargeRowThatHasAWordOfTotalsAndLacksOnlyItsRemark(String article) throws IOException {
+        Random random = new Random(3);
+        StringBuilder text = new StringBuilder("article,day,grade,amount,remark\n");
+        for (int day = 1; day <= 28; day++) {
+            text.append(
+                    day == 14
+                            ? article + ",2026-03-14,B,4144.94,\n"
+                            : "KLM-%d,2026-03-%02d,A,%s,checked\n"
+                                    .formatted(day, day, BigDecimal.valueOf(random.nextInt(30_000), 2)));
+        }
+
+        assertThat(Reading.of(draft(Reading.utf8(text.toString())), text.toString())
+                        .rows())
+                .hasSize(28);
+    }
+
     @Test
     void aGrandTotalOfOnlySomeRowsFailsTheCheck() throws IOException {
         String text =

@@ -234,17 +234,24 @@ final class CellSigns {
                 Sign.NAMED,
                 (!lacks && filled > 1 && (hasValues || isFilled))
                         || (!hasValues && named > 0 && isFilled && 2 * filled > shape.used()));
-        line.set(Sign.OWN_NAMES, label >= 0 && others > 0 && named == others && !sharesNames(row, label));
+        // The row of an article "SUM-77" may lack a remark, as any other row may.
+        boolean hasNames = others > 0 && (named == others || (!lacks && line.has(Sign.TOTAL_AMONG_WORDS)));
+        line.set(
+                Sign.OWN_NAMES,
+                label >= 0
+                        && hasNames
+                        && above.filter(other -> sharesNames(row, label, other.row))
+                                .isEmpty());
         // A total shares the name of its group, or its unit, with the row above or below.
-        above.filter(other -> other.line.has(Sign.OWN_NAMES) && sharesNames(row, other.label))
+        above.filter(other -> other.line.has(Sign.OWN_NAMES) && sharesNames(other.row, other.label, row))
                 .ifPresent(other -> other.line.set(Sign.OWN_NAMES, false));
     }
 
-    /** Whether a record has the names of the one above, beside a label in a field of names. */
-    private boolean sharesNames(Row row, int label) {
-        return above.filter(other -> IntStream.of(naming)
-                        .allMatch(field -> field == label || row.text(field).equals(other.row.text(field))))
-                .isPresent();
+    /** Whether all names that a record has beside its label are those of its neighbour. */
+    private boolean sharesNames(Row row, int label, Row neighbour) {
+        return IntStream.of(naming)
+                .filter(field -> field != label && Remarks.identifies(row, field))
+                .allMatch(field -> row.text(field).equals(neighbour.text(field)));
     }
 
     private void readOddities(Row row, String text, Line line) {

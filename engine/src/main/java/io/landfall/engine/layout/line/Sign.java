@@ -48,7 +48,7 @@ enum Sign {
     TOTAL_WORD(5.5, 0, 0),
     /** As in "North total" and "Total Energy Ltd". */
     TOTAL_AMONG_WORDS(1.8, 0, 0),
-    /** It has a word of totals, and yet all other cells of a row. */
+    /** It has a word of totals, and yet the other cells of a row. */
     OWN_NAMES(-3.1, 0, 0),
     /** That label has a legal form, or a word that names often have: "Lump sum". */
     USUAL_NAME(-1, 0, 0),
