@@ -1,6 +1,7 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.formula.Rule;
 import io.landfall.contract.internal.mark.Mark;
@@ -29,7 +30,7 @@ final class ContractParser {
                     Set.of(FORMAT, SHEET, ROWS, CSV, PREPROCESS, REPORT, ContractSqlParser.READS),
                     Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
                     Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY, FixedForm.PROPERTY, SeriesRules.PROPERTY),
-                    Set.of(Rule.PROPERTY, Limit.PROPERTY),
+                    Set.of(Rule.PROPERTY, Limit.PROPERTY, NamedFigure.PROPERTY),
                     ArrivalRulesParser.PROPERTIES,
                     Set.of(
                             ReadingRulesParser.IGNORED_COLUMNS,
@@ -103,7 +104,8 @@ final class ContractParser {
                         arrival.publish().month().or(() -> series.defaultTime(columns)),
                         report,
                         series.isSnapshots(),
-                        properties.value(FixedForm.PROPERTY));
+                        properties.value(FixedForm.PROPERTY),
+                        properties.value(NamedFigure.PROPERTY));
         Optional<SeriesRules> relation =
                 series.read(columns, fileRules, overview.time(), reading.rules().mode());
         if (!problems.none()) {

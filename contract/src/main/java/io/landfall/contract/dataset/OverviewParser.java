@@ -1,8 +1,10 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.Summaries;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,7 +32,11 @@ final class OverviewParser {
 
     /** Unless it is declared, rows are dated by the column of the monthly workbooks, or else by that of the report. */
     OverviewColumns read(
-            Optional<String> month, Optional<ReportBinding> report, boolean isSnapshots, JsonPointer form) {
+            Optional<String> month,
+            Optional<ReportBinding> report,
+            boolean isSnapshots,
+            JsonPointer form,
+            JsonPointer figures) {
         List<Column> times = columns.stream()
                 .filter(column ->
                         column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
@@ -44,7 +50,8 @@ final class OverviewParser {
                 list(place.appendProperty("last"), this::number),
                 byNumber("means", weight -> number(weight).orElse("")),
                 byNumber("per", units -> list(units, this::category)),
-                form(form));
+                form(form),
+                figures(figures));
         if (!summaries.last().isEmpty() && time.isEmpty() && !isSnapshots) {
             problems.key(place.appendProperty("last"), "needs a column with dates, which says what is last");
         }
@@ -76,6 +83,20 @@ final class OverviewParser {
                         list(at.appendProperty("last"), document::text),
                         list(at.appendProperty("unsummed"), document::text),
                         document.at(at).path("months").asInt(1)));
+    }
+
+    private List<NamedFigure> figures(JsonPointer array) {
+        List<NamedFigure> figures = new ArrayList<>();
+        for (int i = 0; i < document.at(array).size(); i++) {
+            JsonPointer item = array.appendIndex(i);
+            String name = document.text(item.appendProperty("name")).orElse("").strip();
+            if (figures.stream().map(NamedFigure::name).anyMatch(name::equalsIgnoreCase)) {
+                problems.value(item.appendProperty("name"), "is the name of an earlier figure; choose another");
+            }
+            figures.add(new NamedFigure(
+                    name, document.text(item.appendProperty("formula")).orElse("")));
+        }
+        return figures;
     }
 
     private Stream<String> sums(List<String> others, boolean isSnapshots) {

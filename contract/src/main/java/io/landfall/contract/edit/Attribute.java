@@ -62,7 +62,9 @@ public enum Attribute {
     /** The numbers of which each sender's first time counts. */
     FIRST,
     /** The numbers of which each sender's last time counts. */
-    LAST;
+    LAST,
+    /** The whole list. */
+    FIGURES;
 
     /** Its name in commands. */
     @JsonValue

@@ -67,7 +67,7 @@ public final class Attributes {
             case FROM_SENDER -> editor.property(owner, ColumnEdits.FROM_SENDER).asBoolean();
             case FROM_TITLE -> editor.property(owner, TitleCell.PROPERTY);
             case FROM_GROUP -> editor.property(owner, ReadingRules.FROM_GROUP);
-            case UNIT, FORMULA, PHASES, SPIKES, RULES, LIMITS ->
+            case UNIT, FORMULA, PHASES, SPIKES, RULES, LIMITS, FIGURES ->
                 editor.property(owner, FormulaEdits.property(attribute));
             case MARKS -> editor.property(owner, Mark.PROPERTY);
             case REPLACEMENTS -> editor.property(owner, ColumnEdits.REPLACE);

@@ -63,6 +63,7 @@ public final class EditWords {
             case SPIKES -> Message.of("formula.label.spikes");
             case RULES -> Message.of("formula.label.rules");
             case LIMITS -> Message.of("formula.label.limits");
+            case FIGURES -> Message.of("figure.label");
             case MARKS -> Message.of("mark.label");
             case REPLACEMENTS -> Message.of("edit.label.replacements");
             case KEY -> Message.of("edit.label.key");
@@ -107,6 +108,12 @@ public final class EditWords {
                 evaluation.spikesOf(edit.column()).map(FormulaWords::of).orElse(Message.NONE);
             case RULES ->
                 Phrases.first(evaluation.rules().stream().map(FormulaWords::of).toList(), MAX_NAMED);
+            case FIGURES ->
+                Phrases.first(
+                        contract.contract().overview().summaries().figures().stream()
+                                .map(figure -> figure.name() + " = " + figure.formula())
+                                .toList(),
+                        MAX_NAMED);
             case LIMITS ->
                 Phrases.first(
                         evaluation.limits().stream()

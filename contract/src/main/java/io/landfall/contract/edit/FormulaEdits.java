@@ -2,6 +2,7 @@ package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.Formula;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.FormulaText;
@@ -127,6 +128,11 @@ final class FormulaEdits {
         for (JsonNode rule : editor.property(editor.root(), Rule.PROPERTY).findParents("formula")) {
             slots.add(
                     new Slot((ObjectNode) rule, "formula", rule.path("formula").asText()));
+        }
+        for (JsonNode figure :
+                editor.property(editor.root(), NamedFigure.PROPERTY).findParents("formula")) {
+            slots.add(
+                    new Slot((ObjectNode) figure, "formula", figure.path("name").asText()));
         }
         return slots;
     }

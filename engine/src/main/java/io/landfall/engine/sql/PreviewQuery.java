@@ -1,6 +1,7 @@
 package io.landfall.engine.sql;
 
 import io.landfall.contract.internal.formula.Evaluation;
+import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.formula.FormulaPreview.Counts;
 import io.landfall.contract.internal.formula.FormulaPreview.Exceedance;
@@ -9,12 +10,11 @@ import io.landfall.contract.internal.formula.FormulaPreview.Result;
 import io.landfall.contract.internal.formula.FormulaPreview.Row;
 import io.landfall.contract.internal.formula.FormulaPreview.Span;
 import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.internal.formula.Parameters;
 import io.landfall.contract.internal.formula.Rule;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.sql.formula.FormulaException;
 import io.landfall.engine.sql.formula.Formulas;
-import io.landfall.engine.sql.formula.Parameters;
 import io.landfall.engine.sql.formula.Scope;
 import io.landfall.engine.sql.recording.LimitSql;
 import io.landfall.engine.sql.recording.SecondsSql;

@@ -1,12 +1,12 @@
 package io.landfall.engine.sql;
 
+import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
 import io.landfall.engine.sql.SqlAnswer.Rejected;
 import io.landfall.engine.sql.SqlAnswer.Stored;
 import io.landfall.engine.sql.SqlViews.Written;
-import io.landfall.engine.sql.formula.FormulaException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.formula;
 
+import io.landfall.contract.message.Message;
 import io.landfall.contract.text.NameSpellings;
 import java.util.List;
 import java.util.Locale;
@@ -63,6 +64,19 @@ public record FormulaNames(List<Named> columns) {
     public Optional<String> only(String written) {
         List<String> found = find(written);
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    }
+
+    /** The mistake of a name for which several columns were found. */
+    public FormulaException ambiguous(String written, List<String> found) {
+        return new FormulaException(Message.of("formula.ambiguous")
+                .with("name", written)
+                .with(
+                        "names",
+                        found.stream()
+                                .limit(5)
+                                .map(this::spelling)
+                                .map(FormulaText::bracketed)
+                                .toList()));
     }
 
     /** What to write between brackets for a column: its title, unless that is ambiguous. */

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Splits a formula into tokens. It accepts any text; the engine finds the mistakes. */
+/** Splits a formula into tokens. It accepts any text; the {@link Parser} finds the mistakes. */
 public final class FormulaText {
     private static final String NAME = "\\[(?:[^\\]]++|]])*+]";
     private static final Pattern TOKEN = Pattern.compile(

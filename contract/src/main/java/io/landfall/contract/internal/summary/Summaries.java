@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.summary;
 
+import io.landfall.contract.internal.figure.NamedFigure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,15 +13,18 @@ import java.util.Optional;
  * @param means for each number that is averaged, the column that weights it
  * @param per for each number that declares them, the columns across which it is never added
  * @param form the lines across which no number is added
+ * @param figures those of {@code landfall.figures}
  */
 public record Summaries(
         List<String> first,
         List<String> last,
         Map<String, String> means,
         Map<String, List<String>> per,
-        Optional<FixedForm> form) {
+        Optional<FixedForm> form,
+        List<NamedFigure> figures) {
 
-    public static final Summaries NONE = new Summaries(List.of(), List.of(), Map.of(), Map.of(), Optional.empty());
+    public static final Summaries NONE =
+            new Summaries(List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of());
 
     /** Copies the collections. */
     public Summaries {
@@ -28,5 +32,6 @@ public record Summaries(
         last = List.copyOf(last);
         means = Map.copyOf(means);
         per = Map.copyOf(per);
+        figures = List.copyOf(figures);
     }
 }

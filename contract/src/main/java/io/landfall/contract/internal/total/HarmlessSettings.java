@@ -39,7 +39,7 @@ final class HarmlessSettings {
                             + " oddValues"),
             of(Senders.class, "all"),
             of(OverviewColumns.class, "time sums category"),
-            of(Summaries.class, "first last means per"),
+            of(Summaries.class, "first last means per figures"),
             of(FixedForm.class, "lines"),
             of(ReportBinding.class, "when language names"),
             of(

@@ -1,8 +1,9 @@
 package io.landfall.engine.sql.formula;
 
 import io.landfall.contract.internal.formula.Evaluation;
-import io.landfall.contract.internal.formula.FormulaNames;
-import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.internal.formula.Parser;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.formula.Spikes;
 import io.landfall.contract.internal.recording.TimeBase;
@@ -44,18 +45,6 @@ final class Columns {
 
     Stages stages() {
         return stages;
-    }
-
-    static FormulaException ambiguous(String written, List<String> found, FormulaNames names) {
-        return new FormulaException(Message.of("formula.ambiguous")
-                .with("name", written)
-                .with(
-                        "names",
-                        found.stream()
-                                .limit(5)
-                                .map(names::spelling)
-                                .map(FormulaText::bracketed)
-                                .toList()));
     }
 
     Term get(String column) {

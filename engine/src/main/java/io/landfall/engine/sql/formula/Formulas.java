@@ -1,8 +1,11 @@
 package io.landfall.engine.sql.formula;
 
 import io.landfall.contract.internal.formula.Evaluation;
+import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.internal.formula.Parameters;
 import io.landfall.contract.internal.formula.Rule;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;

@@ -1,6 +1,8 @@
 package io.landfall.engine.sql.formula;
 
 import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.formula.FunctionNames;
+import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.sql.recording.Terms;
 import java.sql.SQLException;

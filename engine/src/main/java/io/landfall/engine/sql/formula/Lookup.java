@@ -2,6 +2,7 @@ package io.landfall.engine.sql.formula;
 
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.engine.sql.recording.Terms;
@@ -71,7 +72,7 @@ record Lookup(Translation values, Node call) {
         Node written = reference.part(0);
         List<String> found = names.find(written.text());
         if (found.size() > 1) {
-            throw Columns.ambiguous(written.text(), found, names).at(written.token());
+            throw names.ambiguous(written.text(), found).at(written.token());
         }
         String name = found.isEmpty() ? written.text() : found.get(0);
         try {

@@ -1,5 +1,6 @@
 package io.landfall.engine.sql.formula;
 
+import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.engine.sql.recording.Terms;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.landfall.engine.sql.formula;
 
 import io.landfall.contract.edit.EditWords;
+import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.sql.recording.Terms;
 import java.util.Locale;

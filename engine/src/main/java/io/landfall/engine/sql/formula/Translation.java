@@ -1,7 +1,10 @@
 package io.landfall.engine.sql.formula;
 
+import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.internal.formula.Parameters;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.sql.recording.SecondsSql;
 import java.math.BigDecimal;
@@ -143,8 +146,7 @@ record Translation(Columns columns, String subject, boolean holds) {
 
     private Term column(String written) {
         FormulaNames names = columns.file().scope().names();
-        return held(columns.get(
-                names.only(written).orElseThrow(() -> Columns.ambiguous(written, names.find(written), names))));
+        return held(columns.get(names.only(written).orElseThrow(() -> names.ambiguous(written, names.find(written)))));
     }
 
     private Term parameter(String name, Term model) {
@@ -154,9 +156,13 @@ record Translation(Columns columns, String subject, boolean holds) {
             return Term.text(value);
         }
         if (model.isEmpty()) {
-            return Parameters.number(value).or(() -> time(value, model)).orElse(Term.text(value));
+            return Parameters.number(value)
+                    .map(Numbers::literal)
+                    .or(() -> time(value, model))
+                    .orElse(Term.text(value));
         }
-        Optional<Term> typed = model.isTime() ? time(value, model) : Parameters.number(value);
+        Optional<Term> typed =
+                model.isTime() ? time(value, model) : Parameters.number(value).map(Numbers::literal);
         if (model.is(Term.BOOLEAN)) {
             typed = Optional.of(value)
                     .filter(text -> text.matches("(?i)true|false"))

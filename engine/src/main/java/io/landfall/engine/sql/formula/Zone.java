@@ -3,6 +3,7 @@ package io.landfall.engine.sql.formula;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.formula.Node;
 import io.landfall.engine.sql.recording.Terms;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

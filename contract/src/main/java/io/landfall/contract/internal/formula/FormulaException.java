@@ -1,6 +1,5 @@
-package io.landfall.engine.sql.formula;
+package io.landfall.contract.internal.formula;
 
-import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.formula.FormulaText.Token;
 import io.landfall.contract.message.Message;
 
@@ -10,7 +9,7 @@ public final class FormulaException extends RuntimeException {
 
     private final transient FormulaPreview.Mistake mistake;
 
-    FormulaException(Message message) {
+    public FormulaException(Message message) {
         this(new FormulaPreview.Mistake("", "", 0, 0, message));
     }
 
@@ -24,14 +23,16 @@ public final class FormulaException extends RuntimeException {
         return mistake;
     }
 
-    FormulaException at(Token token) {
+    /** The same at a token, unless it has a place. */
+    public FormulaException at(Token token) {
         return mistake.length() > 0 || !mistake.subject().isEmpty()
                 ? this
                 : new FormulaException(new FormulaPreview.Mistake(
                         "", "", token.start(), token.end() - token.start(), mistake.message()));
     }
 
-    FormulaException in(String subject, String formula) {
+    /** The same in the formula of a column, rule or figure, unless it has one. */
+    public FormulaException in(String subject, String formula) {
         return mistake.subject().isEmpty()
                 ? new FormulaException(new FormulaPreview.Mistake(
                         subject, formula, mistake.offset(), mistake.length(), mistake.message()))

@@ -1,6 +1,5 @@
-package io.landfall.engine.sql.formula;
+package io.landfall.contract.internal.formula;
 
-import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.FormulaText.Token;
 import io.landfall.contract.message.Message;
@@ -10,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Reads exactly one expression, as people write it in a spreadsheet. Its grammar has no queries, tables or comments. */
-final class Parser {
+public final class Parser {
     private static final int MAX_DEPTH = 50;
     private static final Map<String, String> SPELLINGS = Map.of(
             "==", "=", "!=", "<>", "≠", "<>", "≤", "<=", "≥", ">=", "||", "&", "×", "*", "·", "*", "÷", "/", "−", "-");
@@ -28,7 +27,8 @@ final class Parser {
         hasSemicolons = tokens.stream().anyMatch(token -> spelling(token).equals(";"));
     }
 
-    static Node parse(String formula) {
+    /** Throws a {@link FormulaException} at the first mistake. */
+    public static Node parse(String formula) {
         Parser parser = new Parser(formula);
         parser.takes("=");
         Node whole = parser.joined("OR");

@@ -1,4 +1,4 @@
-package io.landfall.engine.sql.formula;
+package io.landfall.contract.internal.formula;
 
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.FormulaText.Token;
@@ -8,26 +8,26 @@ import java.util.List;
 /**
  * A part of a parsed formula. A word is a call of a function, and a sign an operator; a dataset has its column as its only part.
  */
-record Node(Token token, List<Node> parts) {
+public record Node(Token token, List<Node> parts) {
     /** A call or an operator that is written otherwise, at the place of a token. */
-    static Node of(Kind kind, String name, Token place, Node... parts) {
+    public static Node of(Kind kind, String name, Token place, Node... parts) {
         return new Node(new Token(kind, name, place.start(), place.end()), List.of(parts));
     }
 
-    Kind kind() {
+    public Kind kind() {
         return token.kind();
     }
 
-    String text() {
+    public String text() {
         return token.text();
     }
 
-    Node part(int index) {
+    public Node part(int index) {
         return parts.get(index);
     }
 
     /** Refuses a call with too few or too many values. */
-    void require(int min, int max) {
+    public void require(int min, int max) {
         if (parts.size() < min) {
             throw mistake(
                     Message.of("formula.few-values").with("function", text()).with("count", min));
@@ -38,7 +38,7 @@ record Node(Token token, List<Node> parts) {
         }
     }
 
-    FormulaException mistake(Message message) {
+    public FormulaException mistake(Message message) {
         return new FormulaException(message).at(token);
     }
 }

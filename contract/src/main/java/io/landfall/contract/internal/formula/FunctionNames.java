@@ -1,4 +1,4 @@
-package io.landfall.engine.sql.formula;
+package io.landfall.contract.internal.formula;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The functions that spreadsheets have or Landfall adds, each with its other spellings. */
-final class FunctionNames {
+public final class FunctionNames {
     private static final String SPELLINGS = """
             IF=ЕСЛИ IFS=ЕСЛИМН=УСЛОВИЯ IFERROR=COALESCE=IFNULL=IFNA=ЕСЛИОШИБКА ISBLANK=ISERROR=ЕПУСТО
             AND=И OR=ИЛИ NOT=НЕ TRUE=ИСТИНА FALSE=ЛОЖЬ
@@ -32,12 +32,16 @@ final class FunctionNames {
 
     private FunctionNames() {}
 
-    static String standard(String written) {
+    public static String standard(String written) {
         String name = written.toUpperCase(Locale.ROOT);
         return STANDARD.getOrDefault(name, name);
     }
 
-    static Message nearest(String name) {
+    public static boolean isKnown(String name) {
+        return STANDARD.containsKey(name);
+    }
+
+    public static Message nearest(String name) {
         return Phrases.didYouMean(name, STANDARD.keySet());
     }
 }

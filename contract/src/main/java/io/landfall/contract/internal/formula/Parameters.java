@@ -1,6 +1,5 @@
-package io.landfall.engine.sql.formula;
+package io.landfall.contract.internal.formula;
 
-import io.landfall.contract.internal.formula.FormulaNames;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +31,9 @@ public final class Parameters {
      * @param unit that behind its number, or else that in its name; empty if it has none
      * @param spelling its name with that unit
      */
-    record Value(String text, String unit, String spelling) {
+    public record Value(String text, String unit, String spelling) {
         /** Whether a name in a formula states its unit. The case matters, as in mW and MW. */
-        boolean hasUnitOf(String written) {
+        public boolean hasUnitOf(String written) {
             return plain(unit).equals(plain(FormulaNames.unitIn(written)));
         }
 
@@ -50,12 +49,12 @@ public final class Parameters {
         return shown;
     }
 
-    List<String> spellings() {
+    public List<String> spellings() {
         return names.spellings();
     }
 
     /** A name with a unit also finds a number that has another unit, or none. */
-    Optional<Value> find(String written, FormulaNames columns) {
+    public Optional<Value> find(String written, FormulaNames columns) {
         List<String> keys = names.find(written);
         if (keys.isEmpty()) {
             keys = names.find(FormulaNames.withoutUnit(written)).stream()
@@ -63,7 +62,7 @@ public final class Parameters {
                     .toList();
         }
         if (keys.stream().map(values::get).distinct().count() > 1) {
-            throw Columns.ambiguous(written, keys, names);
+            throw names.ambiguous(written, keys);
         }
         return keys.stream()
                 .findFirst()
@@ -81,7 +80,7 @@ public final class Parameters {
         return new Value(text, unit, columns.find(shortest).isEmpty() ? shortest : key + ending);
     }
 
-    boolean has(String written) {
+    public boolean has(String written) {
         return !names.find(written).isEmpty();
     }
 
@@ -89,12 +88,11 @@ public final class Parameters {
         return NUMBER.matcher(value.replace('−', '-'));
     }
 
-    /** The number in a value. {@code 1,200} has two meanings, and so it has none. */
-    static Optional<Term> number(String value) {
+    /** The number in a value, with a decimal point. {@code 1,200} has two meanings, and so it has none. */
+    public static Optional<String> number(String value) {
         Matcher number = matcher(value);
         return number.matches() && !number.group(1).matches("[-+]?[1-9]\\d{0,2},\\d{3}")
-                ? Optional.of(
-                        Numbers.literal(number.group(1).replaceAll("\\h", "").replace(',', '.')))
+                ? Optional.of(number.group(1).replaceAll("\\h", "").replace(',', '.'))
                 : Optional.empty();
     }
 }

@@ -1,0 +1,6 @@
+package io.landfall.contract.internal.figure;
+
+/** A figure of the contract. Other figures and templates call it {@code [name]}. */
+public record NamedFigure(String name, String formula) {
+    public static final String PROPERTY = "landfall.figures";
+}

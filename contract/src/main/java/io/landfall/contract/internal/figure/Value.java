@@ -1,0 +1,67 @@
+package io.landfall.contract.internal.figure;
+
+import io.landfall.contract.message.Message;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Optional;
+
+/** What a figure or a part of it gives. */
+public sealed interface Value {
+    /** An empty cell, or a total of no values. */
+    Value NONE = new Missing(Message.of("figure.no-values"));
+
+    static Value of(BigDecimal number) {
+        return new Number(number);
+    }
+
+    static Value of(Optional<BigDecimal> number) {
+        return number.map(Value::of).orElse(NONE);
+    }
+
+    /** Empty for all other values. With a default method, initializing {@link #NONE} could deadlock. */
+    Optional<BigDecimal> number();
+
+    /** A number that is not rounded yet. */
+    @SuppressWarnings({"JavaLangClash", "AvoidCommonTypeNames"}) // it is written Value.Number
+    record Number(BigDecimal value) implements Value {
+        private static final int MAX_DECIMALS = 6;
+        private static final int MIN_DIGITS = 4;
+
+        @Override
+        public Optional<BigDecimal> number() {
+            return Optional.of(value);
+        }
+
+        /** For people: a long fraction keeps two decimals, or four digits if that is more. */
+        public BigDecimal shown() {
+            int decimals = value.scale() <= MAX_DECIMALS || value.signum() == 0
+                    ? Math.max(0, Math.min(value.scale(), MAX_DECIMALS))
+                    : Math.max(2, MIN_DIGITS - value.precision() + value.scale());
+            return value.setScale(decimals, RoundingMode.HALF_UP);
+        }
+    }
+
+    /** External text. */
+    record Text(String value) implements Value {
+        @Override
+        public Optional<BigDecimal> number() {
+            return Optional.empty();
+        }
+    }
+
+    /** The result of a condition. */
+    record Truth(boolean value) implements Value {
+        @Override
+        public Optional<BigDecimal> number() {
+            return Optional.empty();
+        }
+    }
+
+    /** No value, with the reason. */
+    record Missing(Message why) implements Value {
+        @Override
+        public Optional<BigDecimal> number() {
+            return Optional.empty();
+        }
+    }
+}
