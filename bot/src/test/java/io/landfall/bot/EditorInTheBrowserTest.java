@@ -190,7 +190,13 @@ final class EditorInTheBrowserTest {
 
         assertThat(editor.contract().overview().summaries().form())
                 .contains(new FixedForm(
-                        List.of("note"), List.of("Start", "End"), List.of("Start"), List.of("End"), List.of(), 3));
+                        List.of("note"),
+                        List.of("Start", "End"),
+                        List.of("Start"),
+                        List.of("End"),
+                        List.of(),
+                        3,
+                        List.of()));
         assertThat(editor.contract().overview().summaries().first()).containsExactly("tons");
         assertThat(editor.contract().overview().sums()).isEmpty();
     }

@@ -2,7 +2,9 @@ package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.internal.figure.NamedFigure;
+import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.summary.Summaries;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,6 +54,7 @@ final class OverviewParser {
                 byNumber("per", units -> list(units, this::category)),
                 form(form),
                 figures(figures));
+        summaries.form().ifPresent(declared -> checkFormulas(declared, form.appendProperty("formulas")));
         if (!summaries.last().isEmpty() && time.isEmpty() && !isSnapshots) {
             problems.key(place.appendProperty("last"), "needs a column with dates, which says what is last");
         }
@@ -82,7 +85,19 @@ final class OverviewParser {
                         list(at.appendProperty("first"), document::text),
                         list(at.appendProperty("last"), document::text),
                         list(at.appendProperty("unsummed"), document::text),
-                        document.at(at).path("months").asInt(1)));
+                        document.at(at).path("months").asInt(1),
+                        list(at.appendProperty("formulas"), document::text)));
+    }
+
+    private void checkFormulas(FixedForm form, JsonPointer list) {
+        Map<String, String> lines = form.linesByKey();
+        for (int at = 0; at < form.formulas().size(); at++) {
+            try {
+                FormFormula.parse(form.formulas().get(at), lines, names(OverviewColumns.numbers(columns)));
+            } catch (FormulaException e) {
+                problems.value(list.appendIndex(at), e.mistake().message().english());
+            }
+        }
     }
 
     private List<NamedFigure> figures(JsonPointer array) {

@@ -2,10 +2,12 @@ package io.landfall.contract.internal.summary;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,9 +22,16 @@ import java.util.stream.Stream;
  * @param last the lines that are not added over time, such as a headcount
  * @param unsummed the lines that are never added, such as a share
  * @param months the length of the period of one form; 0 for less than a month
+ * @param formulas the texts of its {@link FormFormula}s
  */
 public record FixedForm(
-        List<String> by, List<String> lines, List<String> first, List<String> last, List<String> unsummed, int months) {
+        List<String> by,
+        List<String> lines,
+        List<String> first,
+        List<String> last,
+        List<String> unsummed,
+        int months,
+        List<String> formulas) {
     public static final String PROPERTY = "landfall.fixedForm";
 
     private static final Pattern TOKEN = Pattern.compile("\\d+|[\\p{L}\\p{Sc}%<>]+");
@@ -34,6 +43,7 @@ public record FixedForm(
         first = List.copyOf(first);
         last = List.copyOf(last);
         unsummed = List.copyOf(unsummed);
+        formulas = List.copyOf(formulas);
     }
 
     /** Equal for the spellings of a line: without case, spaces, punctuation and leading zeros. */
@@ -78,6 +88,29 @@ public record FixedForm(
                 .stream()
                 .map(spellings -> spellings.get(0))
                 .toList();
+    }
+
+    /** The one line that has this name, label or code. */
+    public Optional<String> line(String name) {
+        return Optional.ofNullable(linesByKey().get(key(name)));
+    }
+
+    /** The lines by the keys of their names, and of those parts of them that no other line has, such as a code. */
+    public Map<String, String> linesByKey() {
+        List<String> all = named();
+        Map<String, String> found = new HashMap<>();
+        for (String line : all) {
+            String leading = "";
+            for (String part : line.split(", ", -1)) {
+                leading += key(part);
+                for (String key : List.of(key(part), leading)) {
+                    found.merge(key, line, (one, other) -> one.equals(other) ? one : "");
+                }
+            }
+        }
+        found.values().removeIf(String::isEmpty);
+        all.forEach(line -> found.put(key(line), line));
+        return found;
     }
 
     private static boolean has(List<String> some, String line) {

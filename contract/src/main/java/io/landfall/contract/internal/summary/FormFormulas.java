@@ -1,0 +1,199 @@
+package io.landfall.contract.internal.summary;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.internal.summary.FormFormula.Over;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.TotalRules;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Applies the formulas of a fixed form to its grid of lines and columns. It says which of them govern a cell, and gives a ratio the
+ * total that its formula makes of other totals. A dataset that is no form has no formulas.
+ */
+public final class FormFormulas {
+    /** Ratios of ratios; ends circular formulas. */
+    private static final int MAX_DEPTH = 4;
+
+    private final TotalRules rules;
+    private final List<FormFormula> all;
+    private final List<String> measures;
+    private final Map<String, String> lines;
+    private final Set<String> unsummed;
+
+    /** With other formulas than those of the contract. */
+    public FormFormulas(DatasetContract contract, List<FormFormula> all) {
+        this.rules = TotalRules.of(contract);
+        this.all = List.copyOf(all);
+        this.measures = rules.measures().stream().map(Measure::column).toList();
+        this.lines = rules.form().stream()
+                .flatMap(form -> form.named().stream())
+                .collect(Collectors.toMap(FixedForm::key, line -> line, (one, other) -> one, LinkedHashMap::new));
+        this.unsummed = lines.values().stream().filter(rules::neverAdds).collect(Collectors.toSet());
+    }
+
+    /** Parses those of a contract, so keep the result. */
+    public static FormFormulas of(DatasetContract contract) {
+        List<FormFormula> all = new ArrayList<>();
+        contract.overview().summaries().form().ifPresent(form -> {
+            Map<String, String> lines = form.linesByKey();
+            form.formulas().forEach(text -> all.add(FormFormula.parse(text, lines, numbers(contract))));
+        });
+        return new FormFormulas(contract, all);
+    }
+
+    /** The names of the columns that formulas can have. */
+    public static List<String> numbers(DatasetContract contract) {
+        return OverviewColumns.numbers(contract.columns()).stream()
+                .map(Column::name)
+                .toList();
+    }
+
+    public List<FormFormula> all() {
+        return all;
+    }
+
+    public TotalRules rules() {
+        return rules;
+    }
+
+    /** The declared lines, in their order. */
+    public List<String> lines() {
+        return List.copyOf(lines.values());
+    }
+
+    /** The declared spelling of a line; that of a new line is its own. */
+    public String declared(String line) {
+        return lines.getOrDefault(FixedForm.key(line), line);
+    }
+
+    /** The columns that have totals, plain or calculated, in the contract's order. */
+    public List<String> columns() {
+        return numbers(rules.contract()).stream()
+                .filter(column -> measures.contains(column)
+                        || !having(Over.COLUMNS, column).isEmpty())
+                .toList();
+    }
+
+    /** The columns whose plain totals those of a column may need. */
+    public List<String> inputs(String column) {
+        Set<String> found = new HashSet<>(Set.of(column));
+        for (int depth = 0; depth < MAX_DEPTH; depth++) {
+            for (String known : List.copyOf(found)) {
+                having(Over.COLUMNS, known)
+                        .forEach(formula -> found.addAll(formula.inputs().values()));
+            }
+        }
+        return measures.stream().filter(found::contains).toList();
+    }
+
+    /** The column of which this one is the year to date. */
+    public Optional<String> monthly(String column) {
+        return having(Over.PERIODS, column).stream().map(FormFormula::monthly).findFirst();
+    }
+
+    private List<FormFormula> having(Over over, String target) {
+        return all.stream()
+                .filter(formula -> formula.over() == over && formula.target().equals(target))
+                .toList();
+    }
+
+    /**
+     * The formulas of a cell in a declared line. Those of the line come first, except in a column of ratios. A line of ratios is
+     * compared by a column such as "deviation", but never added by one such as "all shops".
+     */
+    public List<FormFormula> at(String line, String column) {
+        boolean isAmount = measures.contains(column) && rules.measure(column).summary() != Measure.Summary.MEAN;
+        List<FormFormula> down = isAmount ? having(Over.LINES, line) : List.of();
+        List<FormFormula> across = having(Over.COLUMNS, column);
+        if (unsummed.contains(line)) {
+            List<FormFormula> comparing =
+                    across.stream().filter(formula -> !formula.isSum()).toList();
+            return comparing.isEmpty() ? down : comparing;
+        }
+        return down.isEmpty() ? across : down;
+    }
+
+    /** Whether the cells of a declared line and a column are added across forms. */
+    public boolean adds(String line, String column) {
+        return measures.contains(column) && !unsummed.contains(line);
+    }
+
+    /** Whether a total comes from a formula. */
+    public boolean calculates(String line, String column) {
+        String declared = declared(line);
+        return !adds(declared, column) && !at(declared, column).isEmpty();
+    }
+
+    /**
+     * A plain total, or else what its formula makes of the others.
+     *
+     * @param plain the totals by {@link TotalRules}, for a declared line and the column of a measure
+     */
+    public Optional<BigDecimal> total(
+            String line, String column, BiFunction<String, String, Optional<BigDecimal>> plain) {
+        return total(declared(line), column, plain, 0);
+    }
+
+    private Optional<BigDecimal> total(
+            String line, String column, BiFunction<String, String, Optional<BigDecimal>> plain, int depth) {
+        if (adds(line, column) || at(line, column).isEmpty()) {
+            return measures.contains(column) ? plain.apply(line, column) : Optional.empty();
+        }
+        if (depth == MAX_DEPTH) {
+            return Optional.empty();
+        }
+        FormFormula formula = at(line, column).get(0);
+        Map<String, BigDecimal> values = new HashMap<>();
+        for (String input : formula.inputs().values()) {
+            String itsLine = formula.over() == Over.LINES ? input : line;
+            String itsColumn = formula.over() == Over.LINES ? column : input;
+            total(itsLine, itsColumn, plain, depth + 1).ifPresent(value -> values.put(input, value));
+            if (!values.containsKey(input) && !adds(itsLine, itsColumn)) {
+                return Optional.empty(); // unknown, whereas an amount that no one has filled in is 0
+            }
+        }
+        return values.isEmpty() ? Optional.empty() : formula.value(values);
+    }
+
+    /** A {@link #total} for people: a ratio is rounded, and in percent if the form shows it so. */
+    public Optional<BigDecimal> shown(
+            String line, String column, BiFunction<String, String, Optional<BigDecimal>> plain) {
+        return total(line, column, plain).map(value -> {
+            if (!calculates(line, column)) {
+                return value;
+            }
+            if (isFraction(column)) {
+                return value.movePointRight(2).setScale(1, RoundingMode.HALF_UP);
+            }
+            int most = value.abs().compareTo(BigDecimal.TEN) < 0 ? 3 : 2;
+            return value.setScale(
+                    Math.max(1, Math.min(most, value.stripTrailingZeros().scale())), RoundingMode.HALF_UP);
+        });
+    }
+
+    /** The heading of the {@link #shown} totals of a column. */
+    public String title(String column) {
+        String title = rules.contract().titleOf(column);
+        return isFraction(column) && !title.contains("%") ? title + ", %" : title;
+    }
+
+    /** Whether a column of ratios stores 0.97 where its form shows 97 %. */
+    public boolean isFraction(String column) {
+        return !measures.contains(column)
+                && rules.contract().reading().percents().get(column) == ReadingRules.Percent.FRACTION;
+    }
+}
