@@ -11,6 +11,7 @@ import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
+import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.store.TableWidth;
 import io.landfall.engine.sql.SqlCheck;
 import java.io.IOException;
@@ -89,6 +90,10 @@ public final class CheckCommand implements Callable<Integer> {
         context.out().println("No mistakes: " + names);
         contracts.forEach(
                 contract -> TableWidth.warning(contract).ifPresent(warning -> context.complain("Warning: " + warning)));
+        for (DatasetContract contract : contracts) {
+            TwoReadings.warnings(contract.evaluation().texts())
+                    .forEach(warning -> context.complain("Warning: " + contract.dataset() + ": " + warning.english()));
+        }
         ContractReader.unchecked(documents()).forEach(rule -> context.complain("Warning: " + rule));
     }
 

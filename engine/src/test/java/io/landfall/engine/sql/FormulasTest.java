@@ -112,6 +112,59 @@ class FormulasTest {
     }
 
     @Test
+    void readsADecimalCommaUnderARussianNameAndWarnsOfTwoReadings() {
+        check("""
+                МАКС([v]*1,5) → 108 108 108 108 108
+                СРЗНАЧ([v]/3,6) → 8 8 8 8 8
+                МАКС([v]*1,5) + [Sped] → [Sped] formula.unknown-name
+                """);
+        assertThat(remarks).isEmpty();
+
+        check("MAX([v]*1,5) → 5 9 27 36 72");
+        assertThat(remarks).singleElement().asString().contains("MAX([v]*1, 5)", "MAX([v]*1.5)");
+    }
+
+    @Test
+    void readsNumbersInTextsAsPeopleWriteThem() throws SQLException {
+        Map<String, String> numbers = Map.of(
+                "1,5|1 200|15%| −1\u00a0200,5 |0,7 %", "1.5 1200 0.15 -1200.5 0.007",
+                "1,200.5|1.200,5|1,200,300|0,125|1.200", "1200.5 1200.5 1200300 0.125 1.2",
+                "1,200|1 2|1,2,3|1%5|inf", "_ _ _ _ _");
+        for (Map.Entry<String, String> each : numbers.entrySet()) {
+            engine.execute("UPDATE typed SET car = split_part('" + each.getKey() + "', '|', _row)");
+            check("ЗНАЧЕН([car]) → " + each.getValue());
+        }
+    }
+
+    @Test
+    void ordersTextsByTheAlphabet() throws SQLException {
+        engine.execute("UPDATE typed SET car = ['ёж', 'Яма', 'Éclair', 'дом', 'жук'][_row]");
+
+        check("""
+                [car] < "я" → true false true true true
+                [car] BETWEEN "е" AND "Ж" → true false false false false
+                [car] <= "f" → false false true false false
+                [car] = "ЕЖ" → false false false false false
+                """);
+    }
+
+    @Test
+    void takesAFailedCalculationForAnErrorButNoEmptyCell() {
+        add("ratio", "number", Attribute.FORMULA, "1 / [v]");
+
+        check("""
+                ISERROR([slow]) → false false false false false
+                ЕОШИБКА(1 / [v]) → true false false false false
+                ISERROR([ratio]) → true false false false false
+                """);
+    }
+
+    @Test
+    void makesATimeOfDayFromItsParts() {
+        check("TIME(23, 59, [slow] + 10.5) → 23:59:20.5 _ 23:59:30.5 _ 00:00:00.5");
+    }
+
+    @Test
     void keepsMoneyExactAndNeverOverflows() {
         check("""
                 [total] = [qty] * [Цена] → true false false _ true

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** The functions that spreadsheets have or Landfall adds, each with its other spellings. */
 public final class FunctionNames {
     private static final String SPELLINGS = """
-            IF=ЕСЛИ IFS=ЕСЛИМН=УСЛОВИЯ IFERROR=COALESCE=IFNULL=IFNA=ЕСЛИОШИБКА ISBLANK=ISERROR=ЕПУСТО
+            IF=ЕСЛИ IFS=ЕСЛИМН=УСЛОВИЯ IFERROR=COALESCE=IFNULL=IFNA=ЕСЛИОШИБКА ISBLANK=ЕПУСТО ISERROR=ЕОШИБКА
             AND=И OR=ИЛИ NOT=НЕ TRUE=ИСТИНА FALSE=ЛОЖЬ
             ROUND=ОКРУГЛ ROUNDUP=ОКРУГЛВВЕРХ ROUNDDOWN=TRUNC=ОКРУГЛВНИЗ=ОТБР INT=FLOOR=ЦЕЛОЕ CEILING=CEIL MOD=ОСТАТ
             ABS SIGN=ЗНАК SQRT=КОРЕНЬ POWER=POW=СТЕПЕНЬ EXP LN LOG LOG10 PI=ПИ
@@ -18,7 +18,7 @@ public final class FunctionNames {
             MIN=МИН MAX=МАКС SUM=СУММ AVERAGE=AVG=СРЗНАЧ MEDIAN=МЕДИАНА STDEV=STDDEV=СТАНДОТКЛОН COUNT=СЧЁТ=СЧЕТ
             CONCAT=CONCATENATE=СЦЕПИТЬ=СЦЕП LEN=LENGTH=ДЛСТР LEFT=ЛЕВСИМВ RIGHT=ПРАВСИМВ MID=ПСТР TRIM=СЖПРОБЕЛЫ
             UPPER=ПРОПИСН LOWER=СТРОЧН SUBSTITUTE=ПОДСТАВИТЬ EXACT=СОВПАД VALUE=ЗНАЧЕН
-            DATE=ДАТА YEAR=ГОД MONTH=МЕСЯЦ DAY=ДЕНЬ HOUR=ЧАС MINUTE=МИНУТЫ WEEKDAY=ДЕНЬНЕД TODAY=СЕГОДНЯ
+            DATE=ДАТА TIME=ВРЕМЯ YEAR=ГОД MONTH=МЕСЯЦ DAY=ДЕНЬ HOUR=ЧАС MINUTE=МИНУТЫ WEEKDAY=ДЕНЬНЕД TODAY=СЕГОДНЯ
             ROW=СТРОКА SECONDS SMOOTH DERIVATIVE INTEGRAL FIRST LAST PREVIOUS LOOKUP=XLOOKUP=VLOOKUP=ВПР=ПРОСМОТР
             """;
     private static final Map<String, String> STANDARD = new TreeMap<>();

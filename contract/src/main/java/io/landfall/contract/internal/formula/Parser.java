@@ -6,6 +6,7 @@ import io.landfall.contract.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads exactly one expression, as people write it in a spreadsheet. Its grammar has no queries, tables or comments. */
@@ -18,22 +19,43 @@ public final class Parser {
 
     private final List<Token> tokens;
     private final boolean hasSemicolons;
+    private final DecimalCommas commas;
     private int next;
     private int depth;
     private int openLists;
 
     private Parser(String formula) {
         tokens = FormulaText.tokens(formula);
+        commas = new DecimalCommas(formula, tokens);
         hasSemicolons = tokens.stream().anyMatch(token -> spelling(token).equals(";"));
     }
 
     /** Throws a {@link FormulaException} at the first mistake. */
     public static Node parse(String formula) {
         Parser parser = new Parser(formula);
-        parser.takes("=");
-        Node whole = parser.joined("OR");
-        if (parser.next < parser.tokens.size()) {
-            throw unexpected(parser.take());
+        Node separated = parser.whole();
+        String withPoints = parser.commas.withPoints();
+        return withPoints.equals(formula) || commasOf(withPoints).isEmpty()
+                ? separated
+                : new Parser(withPoints).whole();
+    }
+
+    /** What the commas of a formula mean; empty if it has a mistake, which {@link #parse} reports. */
+    static Optional<DecimalCommas> commasOf(String formula) {
+        Parser parser = new Parser(formula);
+        try {
+            parser.whole();
+            return Optional.of(parser.commas);
+        } catch (FormulaException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Node whole() {
+        takes("=");
+        Node whole = joined("OR");
+        if (next < tokens.size()) {
+            throw unexpected(take());
         }
         return whole;
     }
@@ -75,7 +97,7 @@ public final class Parser {
     }
 
     private Node among(Token word, Node value) {
-        List<Node> items = peek().equals("(") ? list() : List.of(value());
+        List<Node> items = peek().equals("(") ? list(word) : List.of(value());
         if (items.size() == 1 && items.get(0).kind() == Kind.DATASET) {
             return Node.of(Kind.WORD, "IN", word, value, items.get(0));
         }
@@ -149,7 +171,10 @@ public final class Parser {
                 if (!token.text().equals("(")) {
                     throw unexpected(token);
                 }
+                int around = openLists;
+                openLists = 0;
                 Node inner = joined("OR");
+                openLists = around;
                 close(token);
                 yield inner;
             }
@@ -158,21 +183,17 @@ public final class Parser {
 
     /** A comma between digits is a decimal one wherever it can't separate values. */
     private Node number(Token whole) {
-        if ((hasSemicolons || openLists == 0) && peek().equals(",") && next + 1 < tokens.size()) {
+        if ((hasSemicolons || openLists == 0) && commas.isBetweenDigits(next)) {
             Token fraction = tokens.get(next + 1);
             String number = whole.text() + "." + fraction.text();
-            if (fraction.kind() == Kind.NUMBER
-                    && fraction.start() == whole.end() + 1
-                    && number.matches("\\d+\\.\\d[^.]*")) {
-                next += 2;
-                Node joined = new Node(new Token(Kind.NUMBER, number, whole.start(), fraction.end()), List.of());
-                if (!hasSemicolons && number.matches("[1-9]\\d{0,2}\\.\\d{3}")) {
-                    throw joined.mistake(Message.of("formula.comma")
-                            .with("whole", whole.text() + fraction.text())
-                            .with("fraction", number));
-                }
-                return joined;
+            next += 2;
+            Node joined = new Node(new Token(Kind.NUMBER, number, whole.start(), fraction.end()), List.of());
+            if (!hasSemicolons && number.matches("[1-9]\\d{0,2}\\.\\d{3}")) {
+                throw joined.mistake(Message.of("formula.comma")
+                        .with("whole", whole.text() + fraction.text())
+                        .with("fraction", number));
             }
+            return joined;
         }
         return new Node(whole, List.of());
     }
@@ -183,7 +204,7 @@ public final class Parser {
             throw new FormulaException(Message.of("formula.no-sql").with("word", name)).at(word);
         }
         if (peek().equals("(")) {
-            return Node.of(Kind.WORD, name, word, list().toArray(Node[]::new));
+            return Node.of(Kind.WORD, name, word, list(word).toArray(Node[]::new));
         }
         if (!Set.of("TRUE", "FALSE", "NULL").contains(name)) {
             throw new FormulaException(Message.of("formula.bare-word").with("word", word.text())).at(word);
@@ -191,17 +212,21 @@ public final class Parser {
         return Node.of(Kind.WORD, name, word);
     }
 
-    private List<Node> list() {
+    private List<Node> list(Token function) {
         Token open = take();
         List<Node> items = new ArrayList<>();
+        List<Integer> separators = new ArrayList<>();
         openLists++;
         if (!peek().equals(")")) {
-            do {
+            items.add(joined("OR"));
+            while (takes(hasSemicolons ? ";" : ",")) {
+                separators.add(next - 1);
                 items.add(joined("OR"));
-            } while (takes(hasSemicolons ? ";" : ","));
+            }
         }
         openLists--;
         close(open);
+        commas.decide(function, separators);
         return items;
     }
 

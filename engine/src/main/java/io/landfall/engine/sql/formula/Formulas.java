@@ -7,6 +7,7 @@ import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.internal.formula.Parameters;
 import io.landfall.contract.internal.formula.Rule;
+import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.engine.sql.recording.Terms;
@@ -53,6 +54,7 @@ public final class Formulas {
         this.scope = scope;
         this.parameters = new Parameters(parameters);
         this.preview = preview;
+        remarks.addAll(TwoReadings.warnings(evaluation.texts()));
     }
 
     /** A query for all rows and columns of a view, with spikes mended, and formulas and phases computed. */

@@ -32,6 +32,7 @@ record Functions(Translation values, Node call) {
             case "NOT" -> pattern("(NOT %s)", "c", Term.BOOLEAN);
             case "ISBLANK" ->
                 new Functions(values.withoutHolding(), call).pattern("(coalesce(%s, '') = '')", "t", Term.BOOLEAN);
+            case "ISERROR" -> failure();
             case "IF", "IFS" -> choice();
             case "IFERROR" -> among("coalesce");
             case "ROUND" -> round("round(%s)");
@@ -86,7 +87,11 @@ record Functions(Translation values, Node call) {
             case "TRIM" -> pattern("trim(regexp_replace(%s, ' +', ' ', 'g'))", "t", Term.TEXT);
             case "SUBSTITUTE" -> pattern("replace(%s, coalesce(%s, ''), coalesce(%s, ''))", "ttt", Term.TEXT);
             case "EXACT" -> pattern("(%s IS NOT DISTINCT FROM %s)", "tt", Term.BOOLEAN);
-            case "VALUE" -> math("TRY_CAST(%s AS DOUBLE)", "t");
+            case "VALUE" -> Numbers.inText(pattern("%s", "t", Term.TEXT).sql());
+            case "TIME" ->
+                pattern(
+                        "TRY(TIME '00:00' + to_microseconds(CAST((%s * 3600e0 + %s * 60e0 + %s) * 1e6 AS BIGINT)))",
+                        "iin", "TIME");
             case "DATE" ->
                 pattern("TRY(CAST(make_date(%s, 1, 1) + to_months(%s - 1) + to_days(%s - 1) AS DATE))", "iii", "DATE");
             case "YEAR", "MONTH", "DAY", "HOUR", "MINUTE" ->
@@ -127,6 +132,15 @@ record Functions(Translation values, Node call) {
     private String joined(Function<Node, String> each, String separator) {
         call.require(1, ANY);
         return call.parts().stream().map(each).collect(Collectors.joining(separator));
+    }
+
+    /** A calculation without a result has failed, and so has a parameter that the file lacks. An empty cell is no error. */
+    private Term failure() {
+        call.require(1, 1);
+        Node part = call.part(0);
+        String value = values.withoutHolding().text(part);
+        boolean canFail = values.columns().file().isCalculated(part) || values.isParameter(part);
+        return Term.condition(canFail ? value + " IS NULL" : "false");
     }
 
     /** A condition without a value gives no result: a missing reading is not "else". */

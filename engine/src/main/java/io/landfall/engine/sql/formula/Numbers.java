@@ -8,7 +8,22 @@ import java.util.List;
 final class Numbers {
     private static final int MAX_DIGITS = 38;
 
+    /** Reads the text {@code _t}. {@code 1,200} has two meanings, and so it has none. */
+    private static final String SPELLED = """
+            TRY_CAST(replace(CASE
+              WHEN regexp_full_match(_t, '[-+]?[1-9]\\d{0,2},\\d{3}%?') THEN NULL
+              WHEN regexp_full_match(_t, '[-+]?[1-9]\\d{0,2}(,\\d{3})+(\\.\\d+)?%?') THEN replace(_t, ',', '')
+              WHEN regexp_full_match(_t, '[-+]?\\d{1,3}(\\.\\d{3})+(,\\d+|\\.\\d{3})%?') THEN translate(_t, ',.', '.')
+              WHEN regexp_full_match(_t, '[-+]?\\d{1,3}( \\d{3})+([.,]\\d+)?%?') THEN translate(_t, ', ', '.')
+              ELSE replace(_t, ',', '.') END, '%', if(suffix(_t, '%'), 'e-2', '%')) AS DOUBLE)""";
+
     private Numbers() {}
+
+    /** The number in a text, with a decimal comma, groups of thousands, or a percent sign. */
+    static Term inText(String text) {
+        String plain = "replace(replace(trim(regexp_replace(" + text + ", '\\pZ', ' ', 'g')), '−', '-'), ' %', '%')";
+        return finite("list_transform([" + plain + "], lambda _t: " + SPELLED + ")[1]");
+    }
 
     static Term literal(String text) {
         if (text.matches("[-+]?\\d{0,19}(\\.\\d{0,12})?")) {

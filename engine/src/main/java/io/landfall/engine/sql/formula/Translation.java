@@ -139,7 +139,7 @@ record Translation(Columns columns, String subject, boolean holds) {
         return type.isEmpty() ? Term.EMPTY : columns.stages().add(new Term(sql, type), Stages.ROWS, subject);
     }
 
-    private boolean isParameter(Node node) {
+    boolean isParameter(Node node) {
         return node.kind() == Kind.NAME
                 && columns.file().scope().names().find(node.text()).isEmpty();
     }
@@ -259,8 +259,10 @@ record Translation(Columns columns, String subject, boolean holds) {
         if (sides.stream().allMatch(Term::isNumber)) {
             return Numbers.compare(sides.get(0), sign, sides.get(1), tolerance);
         }
+        // By their codes, ё would follow я, and é would follow z. This is Unicode's order for all alphabets.
+        String order = isEquality ? "" : " COLLATE en";
         return Term.condition(sides.stream()
-                .map(side -> side.is(Term.TEXT) ? "lower(" + side.sql() + ")" : side.sql())
+                .map(side -> side.is(Term.TEXT) ? "lower(" + side.sql() + ")" + order : side.sql())
                 .collect(Collectors.joining(" " + sign + " ")));
     }
 }

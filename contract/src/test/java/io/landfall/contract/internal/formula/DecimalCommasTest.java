@@ -1,0 +1,53 @@
+package io.landfall.contract.internal.formula;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each formula is compared with one that has no comma between digits. */
+class DecimalCommasTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            МАКС([x]*1,5)                 | MAX([x]*1.5)
+            мин(0,125*[x]+2,5, [y])       | MIN(0.125*[x]+2.5, [y])
+            ЕСЛИ([x]>1,5, КОРЕНЬ(2,5), 0) | IF([x]>1.5, SQRT(2.5), 0)
+            ОКРУГЛ(ABS([x]*1,5), 2)       | ROUND(ABS([x]*1.5), 2)
+            MAX(([x]*1,5), 2)             | MAX([x]*1.5, 2)
+            LOG([x]*2,5; 3)               | LOG([x]*2.5, 3)
+            ЕСЛИ([x]>0,1,0)               | IF([x]>0, 1, 0)
+            ЕСЛИ([x]>[y],1,0)             | IF([x]>[y], 1, 0)
+            ЕСЛИ([x]>1,5,2,3)             | IF([x]>1, 5, 2, 3)
+            СТЕПЕНЬ([x]+1,2)              | POWER([x]+1, 2)
+            ДАТА(2026,1,5)                | DATE(2026, 1, 5)
+            И([x]>1,2<[y])                | AND([x]>1, 2<[y])
+            AND([x]>1,2<[y])              | AND([x]>1, 2<[y])
+            ROUND([x]/100,2)              | ROUND([x]/100, 2)
+            ABS([x]*1,000)                | ABS([x]*1, 000)
+            [x] IN (1,5)                  | [x] IN (1, 5)
+            """)
+    void findsTheOnlyReading(String written, String meant) {
+        assertThat(shape(Parser.parse(written))).isEqualTo(shape(Parser.parse(meant)));
+        assertThat(TwoReadings.of(written)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LOG([x]*2,5)         | LOG([x]*2, 5)         | LOG([x]*2.5)
+            ОКРУГЛ([x]/3,2)      | ОКРУГЛ([x]/3, 2)      | ОКРУГЛ([x]/3.2)
+            МАКС([x]*1,5,2)      | МАКС([x]*1, 5, 2)     | МАКС([x]*1.5, 2)
+            МАКС([x]*1.2-5,0)    | МАКС([x]*1.2-5, 0)    | МАКС([x]*1.2-5.0)
+            МИН(1,5*LOG([x]*2,5))| МИН(1.5*LOG([x]*2, 5))| МИН(1.5*LOG([x]*2.5))
+            """)
+    void keepsTheSeparatorAndOffersBothReadings(String written, String separated, String decimal) {
+        assertThat(TwoReadings.of(written)).contains(new TwoReadings(written, separated, decimal));
+        assertThat(shape(Parser.parse(written))).isEqualTo(shape(Parser.parse(separated)));
+        assertThat(TwoReadings.warnings(List.of(separated, decimal, written + "+")))
+                .isEmpty();
+    }
+
+    private static String shape(Node node) {
+        return node.text() + node.parts().stream().map(DecimalCommasTest::shape).toList();
+    }
+}
