@@ -1,16 +1,14 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.edit.Attribute;
-import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
-import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.recording.TimeBase.Unit;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.question.DraftQuestions;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,9 +22,14 @@ import java.util.stream.Stream;
  * @param columns with the types and units of channels
  * @param roles the columns that its forms read; no time if it has a rate
  * @param plots empty if no channel varies
+ * @param clock the columns of {@link ClockParts}; empty if it has another time
  */
 record DraftRecording(
-        List<ColumnDraft> columns, Map<String, String> roles, List<String> plots, Optional<BigDecimal> rate) {
+        List<ColumnDraft> columns,
+        Map<String, String> roles,
+        List<String> plots,
+        Optional<BigDecimal> rate,
+        List<String> clock) {
     private static final String PHASE = "phase|faza|rezhim|etap";
     private static final String SPEED = "speed|airspeed|ias|skorost|vpr";
     private static final String HEIGHT = "height|altitude|vysota|hbar|nbar";
@@ -43,7 +46,15 @@ record DraftRecording(
             List<ColumnDraft> typed = new ArrayList<>();
             run.time().flatMap(time -> columns.nameOf(time.column())).ifPresent(name -> roles.put("time", name));
             run.time().flatMap(TimeField::date).flatMap(columns::nameOf).ifPresent(name -> roles.put("date", name));
+            List<String> clock = run.time().stream()
+                    .flatMap(time -> time.parts().stream())
+                    .flatMap(part -> columns.nameOf(part).stream())
+                    .toList();
             for (ColumnDraft draft : drafts) {
+                if (clock.contains(draft.name())) {
+                    typed.add(draft.as("number", draft.unit())); // also with zeros in front, as in 08
+                    continue;
+                }
                 if (draft.name().equals(roles.get("time"))) {
                     typed.add(asTime(draft, run.time().orElseThrow(), questions));
                     continue;
@@ -60,7 +71,7 @@ record DraftRecording(
             named(typed, "string", PHASE).ifPresent(name -> roles.put("phase", name));
             named(typed, "number|integer", SPEED).ifPresent(name -> roles.put("speed", name));
             named(typed, "number|integer", HEIGHT).ifPresent(name -> roles.put("height", name));
-            return Optional.of(new DraftRecording(typed, roles, DraftChannels.plots(channels), run.rate()))
+            return Optional.of(new DraftRecording(typed, roles, DraftChannels.plots(channels), run.rate(), clock))
                     .filter(any -> roles.containsKey("time") || run.rate().isPresent());
         });
     }
@@ -107,13 +118,12 @@ record DraftRecording(
                 .findFirst();
     }
 
-    /** A document with the column that the rate gives, if there is one. */
-    String withRate(String yaml) {
-        if (rate.isEmpty()) {
-            return yaml;
-        }
-        ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
-        Edits.apply(List.of(Edit.of("", Attribute.RECORDING, Map.of("rate", rate.get()))), editor);
-        return new String(editor.document(), StandardCharsets.UTF_8);
+    /** A document with the column of the time, if that is computed from a rate or from parts. */
+    String withTime(String yaml, DatasetContract plain) {
+        List<Edit> edits = clock.isEmpty()
+                ? rate.map(rows -> Edit.of("", Attribute.RECORDING, Map.of("rate", rows))).stream()
+                        .toList()
+                : ClockParts.edits(plain, clock, roles.getOrDefault("date", ""));
+        return TableDraft.edited(yaml, edits);
     }
 }

@@ -53,6 +53,7 @@ record FoundRun(FileSample.Table table, Optional<TimeField> time, Optional<BigDe
         List<ColumnProfile> others = new ArrayList<>(table.columns());
         time.ifPresent(field -> {
             others.remove(field.column());
+            others.removeAll(field.parts());
             field.date().ifPresent(others::remove);
         });
         List<ColumnProfile> channels = others.stream()

@@ -71,6 +71,18 @@ final class Readings {
         return new Readings(times.build());
     }
 
+    /** In seconds, which go on after midnight. */
+    static Readings ofClock(List<Row> rows, ClockParts clock) {
+        double[] times = rows.stream()
+                .mapToDouble(clock::seconds)
+                .filter(Double::isFinite)
+                .toArray();
+        for (int i = 1; i < times.length; i++) {
+            times[i] += DAY * Math.max(0, Math.rint((times[i - 1] - times[i]) / DAY));
+        }
+        return new Readings(DoubleStream.of(times));
+    }
+
     private static double seconds(Matcher clock, boolean areMinutes) {
         int first = Integer.parseInt(clock.group(1));
         if (clock.group(5) != null) {

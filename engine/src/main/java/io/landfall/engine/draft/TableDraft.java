@@ -83,7 +83,7 @@ final class TableDraft {
                 columns,
                 files.get(0));
         Optional<String> special = recording.isPresent()
-                ? recording.map(run -> run.withRate(yaml))
+                ? recording.map(run -> run.withTime(yaml, plain))
                 : DraftForm.of(yaml, plain, seen, columns);
         special.ifPresent(any -> refuseStated(plain, questions.stated()));
         UnaryOperator<String> withSums = document -> sums.corrected(sums.completed(document));

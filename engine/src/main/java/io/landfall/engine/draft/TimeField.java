@@ -9,6 +9,7 @@ import io.landfall.format.record.Row;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -17,8 +18,14 @@ import java.util.stream.Stream;
  *
  * @param date the field with the day of a time of day
  * @param isClock false for numbers
+ * @param parts the fields of {@link ClockParts}, of which {@code column} is the first; empty if the time has one field
  */
-record TimeField(ColumnProfile column, Optional<ColumnProfile> date, Readings times, boolean isClock) {
+record TimeField(
+        ColumnProfile column,
+        Optional<ColumnProfile> date,
+        Readings times,
+        boolean isClock,
+        List<ColumnProfile> parts) {
     /** Seconds since 1970 from 2001 to 2039. */
     private static final double LEAST_EPOCH = 1.0e9;
 
@@ -27,10 +34,24 @@ record TimeField(ColumnProfile column, Optional<ColumnProfile> date, Readings ti
     /** A number that stays for so many rows is rather an hour meter than the time of the rows. */
     private static final int COARSE = 30;
 
-    /** Of several such fields, one that never goes back and has about the finest steps; a clock before numbers. */
+    /** The S of a serial number, as in {@code S/No}, is no unit. */
+    private static final Pattern SERIAL = Pattern.compile("(?i)s[\\W_]*(n[or]?|num|number|[#№])\\W*");
+
+    private TimeField(ColumnProfile column, Optional<ColumnProfile> date, Readings times, boolean isClock) {
+        this(column, date, times, isClock, List.of());
+    }
+
+    /**
+     * Of several such fields, one that never goes back and has about the finest steps: a whole time before one in parts, a clock before
+     * numbers, and a counter last.
+     */
     static Optional<TimeField> in(List<ColumnProfile> columns, List<Row> rows) {
-        List<TimeField> all = columns.stream()
-                .flatMap(column -> of(column, columns, rows).stream())
+        Optional<TimeField> inParts = inParts(columns, rows);
+        Stream<TimeField> whole = columns.stream()
+                .filter(column ->
+                        inParts.filter(clock -> clock.parts.contains(column)).isEmpty())
+                .flatMap(column -> of(column, columns, rows).stream());
+        List<TimeField> all = Stream.concat(whole, inParts.stream())
                 .filter(field -> field.times.advances() && 2 * field.times.size() > rows.size())
                 .toList();
         boolean hasSteady = all.stream().anyMatch(field -> field.times.falls() == 0);
@@ -48,8 +69,25 @@ record TimeField(ColumnProfile column, Optional<ColumnProfile> date, Readings ti
                 ? first
                 : steady.stream()
                         .filter(field -> 10 * field.times.rises() >= 9 * finest)
-                        .max(Comparator.comparing(TimeField::isClock)
+                        .max(Comparator.comparing((TimeField field) -> !field.countsRows())
+                                .thenComparing(field -> field.parts.isEmpty())
+                                .thenComparing(TimeField::isClock)
                                 .thenComparing(field -> field.column.count(Sign.TIMESTAMP) > 0));
+    }
+
+    /** Such as {@code Time step}, with the values 1, 2, 3. */
+    private boolean countsRows() {
+        return isUnitGuessed() && times.isCounter() && Vocabulary.occursIn(Meaning.COUNTER, column.header);
+    }
+
+    private static Optional<TimeField> inParts(List<ColumnProfile> columns, List<Row> rows) {
+        return ClockParts.in(columns, rows)
+                .map(clock -> new TimeField(
+                        clock.fields().get(0),
+                        columns.stream().filter(TimeField::isDate).findFirst(),
+                        Readings.ofClock(rows, clock),
+                        true,
+                        clock.fields()));
     }
 
     private static Optional<TimeField> of(ColumnProfile column, List<ColumnProfile> columns, List<Row> rows) {
@@ -63,6 +101,7 @@ record TimeField(ColumnProfile column, Optional<ColumnProfile> date, Readings ti
         }
         boolean isCalledSo = namesTime(column.header)
                 || (column.field == 0
+                        && !SERIAL.matcher(column.header.strip()).matches()
                         && (statedUnit(column)
                                         .filter(unit -> unit.factor() == 1)
                                         .isPresent()

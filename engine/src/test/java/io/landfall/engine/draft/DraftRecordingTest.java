@@ -35,6 +35,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which tables are recordings, and what happens to later runs. */
 class DraftRecordingTest {
@@ -153,6 +154,10 @@ class DraftRecordingTest {
                 table("Time,Station,Temperature", row -> clock(row / 3) + "," + names.get(row % 3) + "," + wave(row)),
                 table("Time,Status,Bytes", row -> clock(row / 5) + ",200," + random.nextInt(9_000)),
                 table("Place,Time (s),Age", row -> row + "," + events[row] + "," + random.nextInt(18, 70)),
+                table(
+                        "Hours,Minutes,Seconds,Age",
+                        row -> clock(events[row]).replace(':', ',') + "," + random.nextInt(18, 70)),
+                table("Hour,Minute,Second,Amount", row -> clock(row).replace(':', ',') + "," + wave(row)),
                 table("T,Density", row -> (270.5 + row) + "," + wave(row)),
                 table("Time,Population", row -> (1960 + row) + "," + wave(row)),
                 table("Rate: 12\nLength (m),Width (m)", row -> wave(row) + "," + wave(2 * row)))) {
@@ -199,6 +204,45 @@ class DraftRecordingTest {
         assertThatThrownBy(() ->
                         inspect(contract, table("time,q1,q2,q3", row -> row / 4.0 + ("," + wave(row)).repeat(3))))
                 .hasMessageContaining("suggest another unit");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"S/No", "S.No.", "s/n", "S #", "Time step"})
+    void takesNoCounterForTheTime(String counter) throws IOException {
+        Recording run = recording(
+                table(counter + ",A_Time[s],A_Load[kN]", row -> (1 + 5 * row) + ".0," + row / 4.0 + "," + wave(row)));
+
+        assertThat(run.time()).isEqualTo(new TimeBase.Elapsed("a_time", Unit.SECONDS, false));
+        assertThat(run.plots()).containsExactly("a_load");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Hour,Minute,Second",
+                "Hours,Minutes,Seconds",
+                "hh,mm,ss",
+                "Час,Минута,Секунда",
+                "utc_h,utc_min,utc_s"
+            })
+    void computesATimeFromItsParts(String parts) throws IOException {
+        DatasetContract contract =
+                draft(table(parts + ",Probe", row -> clock(row).replace(':', ',') + "," + wave(row)));
+
+        Recording run = Recording.of(contract).orElseThrow();
+        assertThat(run.time()).isEqualTo(new TimeBase.TimeOfDay("time", Optional.empty()));
+        assertThat(contract.evaluation().formulaOf("time")).contains("TIME([" + parts.replace(",", "], [") + "])");
+        assertThat(run.plots()).containsExactly("probe");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void takesADateAndMillisecondsBesideTheParts() throws IOException {
+        DatasetContract contract = draft(table(
+                "Day,h,min,s,ms,Probe", row -> "2026-05-04,9,30," + row / 4 + "," + row % 4 * 250 + "," + wave(row)));
+
+        assertThat(Recording.timeOf(contract)).contains(new TimeBase.TimeOfDay("time", Optional.of("day")));
+        assertThat(contract.evaluation().formulaOf("time")).contains("TIME([h], [min], [s] + [ms] / 1000)");
     }
 
     @Test
