@@ -2,11 +2,14 @@
 @import io.landfall.bot.picture.PictureFrame
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.totals.Field
+@import java.util.List
 @import java.util.Map
 @import java.util.Optional
 @param Texts texts
 @param PictureFrame frame
 @param ChartOptions options
+@param List<String> phases = List.of()
+@param String phase = ""
 @template.picture.frame(texts = texts, frame = frame, content = @`
   @template.picture.picker(texts = texts, name = "channel", title = texts.get("picture.channels"), ticked = options.ticked(),
       choices = options.channels().stream().map(channel -> Map.entry(channel.name(), channel.title())).toList())
@@ -22,6 +25,14 @@
           @for(Field field : options.categories())
             <option value="${field.name()}" selected="${options.category().equals(Optional.of(field))}">${field.title()}</option>
           @endfor
+        </select>
+      </label>
+    @endif
+    @if(!phases.isEmpty())
+      <label>${texts.get("picture.begin")}
+        <select id="picture-phase" name="phase">
+          <option value="">${texts.get("picture.begin-run")}</option>
+          @for(String name : phases)<option value="${name}" selected="${name.equals(phase)}">${name}</option>@endfor
         </select>
       </label>
     @endif

@@ -121,6 +121,26 @@ class CampaignTest {
     }
 
     @Test
+    void beginsAnOverlayAtAPhaseAndCountsTheRunsWithoutIt() throws Exception {
+        rig.sql("UPDATE landfall.rig SET mode = '<wait>' WHERE _file = 2 AND _row BETWEEN 151 AND 200");
+        String both = "?channel=force&run=" + low.id() + "&run=" + high.id();
+
+        for (String time : List.of("t", "clock")) {
+            rig.declare("Rig", time, 6, "kN");
+            assertThat(get("/pictures/rig/points" + both + "&phase=hold").replace('"', '\''))
+                    .contains(
+                            "{'from':0.0,'to':44.9}",
+                            "[[5.0,5.0]],'line':'" + low.id() + "','x':25.1}",
+                            "[[8.0,8.0]],'line':'" + high.id() + "','x':20.1}");
+        }
+        assertThat(get("/pictures/rig/points" + both + "&phase=%3Cwait%3E"))
+                .contains(high.id())
+                .doesNotContain(low.id());
+        assertThat(text("/pictures/rig" + both + "&phase=%3Cwait%3E"))
+                .contains("1 run lacks this phase", "&lt;wait&gt;");
+    }
+
+    @Test
     void givesAChartTheLimitsThatItsRunWasJudgedByAndItsPhases() throws Exception {
         rig.declare("Rig", "t", 4, "kN");
         Version later = rig.add("later.csv", 5);
@@ -166,10 +186,15 @@ class CampaignTest {
     @Tag("heavy")
     void leadsFromTheListToAnOverlayARunASummaryAndANewEvaluation() throws Exception {
         rig.add(ODD_NAME, 7);
+        rig.sql("UPDATE landfall.rig SET speed = speed / 7");
         try (Browser browser = Browser.start(folder.resolve("profile"), false)) {
             tickBoth(browser);
             browser.await("#overlay").click();
             browser.await("figcaption", "low.csv: -1.5 … 5");
+            browser.await("figcaption", "low.csv: 0 … 428.571");
+            assertThat(browser.await(".panels").getText()).doesNotContain("428.5714");
+            browser.await("#picture-phase [value=stop]").click();
+            browser.await(".readout", "start of the phase: 0 – 9.9");
             browser.screenshot("campaign-overlay");
             browser.click(".names a", ODD_NAME);
             browser.await("#exceedances", "48,100 ms");

@@ -1,7 +1,6 @@
 package io.landfall.bot.picture;
 
 import io.landfall.bot.totals.Field;
-import io.landfall.contract.internal.recording.Recording;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +19,7 @@ record Bands(List<Line> limits, List<Beyond> exceedances, List<Phase> phases, bo
     private static final String PHASES = """
             SELECT name, min(x), max(x) FROM (
               SELECT name, x, count(*) FILTER (WHERE begins) OVER (ORDER BY _row) AS number FROM (
-                SELECT _row, %1$s::text AS name, %2$s AS x, %1$s IS DISTINCT FROM lag(%1$s) OVER (ORDER BY _row) AS begins FROM %3$s)
+                SELECT _row, %1$s AS name, %2$s AS x, %1$s IS DISTINCT FROM lag(%1$s) OVER (ORDER BY _row) AS begins FROM %3$s)
               AS marked) AS numbered
             WHERE name <> '' GROUP BY number, name HAVING max(x) >= ? AND min(x) <= ? ORDER BY number LIMIT ?""";
 
@@ -71,9 +70,7 @@ record Bands(List<Line> limits, List<Beyond> exceedances, List<Phase> phases, bo
     }
 
     private static List<Phase> phases(ShownRows run, Series.Span span) throws SQLException {
-        Optional<Field> phase = Recording.of(run.contract())
-                .flatMap(Recording::phase)
-                .flatMap(name -> ShownRows.named(run.fields(), name));
+        Optional<Field> phase = run.phase();
         if (phase.isEmpty()) {
             return List.of();
         }

@@ -228,8 +228,8 @@ public final class PicturePages implements WebFeature {
             return;
         }
         List<String> remarks = new ArrayList<>();
-        int missing =
-                picked(context, "run").size() - overlay(context, rows).runs().size();
+        Overlay overlay = overlay(context, rows);
+        int missing = picked(context, "run").size() - overlay.runs().size();
         if (missing > 0) {
             remarks.add(texts.get("picture.runs-missing", missing));
         }
@@ -237,13 +237,28 @@ public final class PicturePages implements WebFeature {
         if (every > 1) {
             remarks.add(texts.get("picture.thinned", every));
         }
-        Field axis = new Field("", texts.get("picture.since-start"), Field.Kind.NUMBER, "");
+        Map<String, Integer> phases = overlay.phases();
+        String phase = parameter(context, "phase").filter(phases::containsKey).orElse("");
+        int without = phase.isEmpty() ? 0 : overlay.runs().size() - phases.getOrDefault(phase, 0);
+        if (without > 0) {
+            remarks.add(texts.get("picture.without-phase", without));
+        }
+        Field axis = new Field(
+                "", texts.get(phase.isEmpty() ? "picture.since-start" : "picture.since-phase"), Field.Kind.NUMBER, "");
         ChartOptions options = new ChartOptions(
                 axis, rows.numbers(), List.of(), Optional.empty(), List.of(), ChartOptions.ticked(rows.contract()));
         Pages.show(
                 context,
                 "picture/chart",
-                Map.of("frame", new PictureFrame(version, "chart", false, remarks, false), "options", options));
+                Map.of(
+                        "frame",
+                        new PictureFrame(version, "chart", false, remarks, false),
+                        "options",
+                        options,
+                        "phases",
+                        List.copyOf(phases.keySet()),
+                        "phase",
+                        phase));
     }
 
     /** Shows why there is no picture. Without a version, the page does not ask again. */
@@ -270,7 +285,11 @@ public final class PicturePages implements WebFeature {
                 .map(name -> field(context, rows.categories(), name));
         Series.Points points = isOverlay(context)
                 ? overlay(context, rows)
-                        .points(rows.clock().orElseThrow(NotFoundResponse::new), span(context), channels)
+                        .points(
+                                rows.clock().orElseThrow(NotFoundResponse::new),
+                                parameter(context, "phase").orElse(""),
+                                span(context),
+                                channels)
                 : series.points(span(context, series), channels, category, picked(context, "line"));
         context.contentType(ContentType.APPLICATION_JSON).result(Json.bytes(points));
     }

@@ -49,6 +49,14 @@ public record ShownRows(PublishedTable table, PublishedFiles files, List<Field> 
         return Recording.of(contract()).flatMap(recording -> RunClock.of(recording.time(), fields));
     }
 
+    /** The phase of a recording's rows, as a text. */
+    Optional<Field> phase() {
+        return Recording.of(contract())
+                .flatMap(Recording::phase)
+                .flatMap(name -> named(fields, name))
+                .map(field -> new Field(field.name(), field.title(), Field.Kind.TEXT, field.term() + "::text"));
+    }
+
     /** The term for the coordinate of a row on the time axis; NULL if there is none. */
     public String time() {
         return axis().map(Field::coordinate).orElse("NULL::float8");

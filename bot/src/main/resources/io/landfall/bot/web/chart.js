@@ -19,8 +19,11 @@ function element(name, text) {
   return Object.assign(document.createElement(name), { textContent: text ?? "" });
 }
 
-function range(min, max) {
-  return min === max ? exact.format(min) : `${exact.format(min)} … ${exact.format(max)}`;
+/** Six digits and at least two decimals; more if its line spreads too little for them, or if it would seem to equal a limit. */
+function reading(value, spread, limits) {
+  const digitsAbove = (step) => Math.ceil(Math.log10(Math.abs(value) / step));
+  const rounded = Number(value.toPrecision(Math.min(12, Math.max(6, digitsAbove(0.01), digitsAbove(spread / 1000 || 1)))));
+  return exact.format(limits.some((limit) => limit.value === rounded) ? value : rounded);
 }
 
 /** Times, largest and smallest values of one line, with null in its gaps. */
@@ -157,28 +160,33 @@ export class Chart {
   }
 
   /** The values of a line at a time, or else in the whole chart. */
-  describeLine([times, largest, smallest], x) {
+  describeLine([times, largest, smallest], x, limits) {
     const hasEnded = x > times.at(-1) || x < times[0];
     const closest = nearest(times, x);
     const place = hasEnded && Math.abs(times[closest] - x) > (this.span.to - this.span.from) / 100 ? -1 : closest;
-    const values = (x === undefined ? [...smallest, ...largest] : [smallest[place], largest[place]]).filter(Number.isFinite);
-    return values.length === 0 ? this.root.dataset.noValues : range(Math.min(...values), Math.max(...values));
+    const all = [...smallest, ...largest].filter(Number.isFinite);
+    const values = x === undefined ? all : [smallest[place], largest[place]].filter(Number.isFinite);
+    if (values.length === 0) {
+      return this.root.dataset.noValues;
+    }
+    const ends = [Math.min(...values), Math.max(...values)].map((value) => reading(value, Math.max(...all) - Math.min(...all), limits));
+    return [...new Set(ends)].join(" … ");
   }
 
   panel(channel, lines, tables) {
     const colors = this.style("--lines").split(" ");
     const figure = this.panels.appendChild(element("figure"));
+    const limits = channel.limits ?? [];
     const labels = lines.map(() => element("bdi"));
     const describe = (x) => labels.forEach((label, place) => {
       label.style.color = colors[place];
-      label.textContent = `${lines[place].title ? `${lines[place].title}: ` : ""}${this.describeLine(tables[place], x)}`;
+      label.textContent = `${lines[place].title ? `${lines[place].title}: ` : ""}${this.describeLine(tables[place], x, limits)}`;
     });
     const followCursor = (plot) => {
       const x = plot.data[0][plot.cursor.idx];
       describe(x);
       this.describeTime(x);
     };
-    const limits = channel.limits ?? [];
     const limitLabels = limits.map(({ value, phase }) => Object.assign(
       element("bdi", `${this.root.dataset.limit} ${exact.format(value)}${phase ? ` (${phase})` : ""}`), { className: "limit" }));
     const tints = this.style("--phases").split(" ");

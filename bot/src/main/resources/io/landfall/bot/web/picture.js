@@ -128,6 +128,7 @@
       const lines = isOverlay ? this.overlay : own;
       const parameters = [
         ["lines", category],
+        ["phase", this.section.querySelector("[name=phase]")?.value ?? ""],
         ...channels.map((channel) => ["channel", channel.value]),
         ...lines.map((line) => ["line", line.value]),
         ...Object.entries(this.span ?? {}),
@@ -175,6 +176,7 @@
         this.run(this.draw);
       } else if (control.name) {
         this.choices[control.name] = control.value;
+        this.span = control.name === "phase" ? undefined : this.span;
         this.run(this.load);
       }
     }
