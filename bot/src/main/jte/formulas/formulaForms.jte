@@ -3,6 +3,7 @@
 @import io.landfall.bot.formula.Vocabulary
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.Attribute
+@import io.landfall.contract.internal.recording.Units
 @import java.util.List
 @param Texts texts
 @param ShownItems items
@@ -13,7 +14,7 @@
     <div class="fields">
       @if(name.equals("conversion"))
         @template.formulas.channel(texts, items.channels(true))
-        <label>${texts.get("formulas.field.from")}<select name="from" data-quantities="${texts.get("formulas.quantities")}"><option value="">${texts.get("proposal.choose")}</option></select></label>
+        <label>${texts.get("formulas.field.from")}<select name="from" data-units="${Units.TABLE}" data-quantities="${texts.get("formulas.quantities")}"><option value="">${texts.get("proposal.choose")}</option></select></label>
         <label>${texts.get("formulas.field.to")}<select name="to" data-word="${texts.get("formulas.in-unit")}"></select></label>
       @endif
       @template.formulas.field(texts, "title", true)

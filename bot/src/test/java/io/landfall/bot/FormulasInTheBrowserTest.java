@@ -11,6 +11,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.FormulaPreview;
+import io.landfall.contract.internal.recording.Units;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
@@ -188,11 +189,12 @@ final class FormulasInTheBrowserTest {
         open("en", "/formulas");
 
         assertThat(browser.driver().executeScript("""
-                const { conversion, unitOf } = await import("/assets/formula-units.js");
+                const { conversion, unitOf, unitsIn } = await import("/assets/formula-units.js");
+                const units = unitsIn(arguments[0]);
                 return ["км/ч>m/s", "kts>km/h", "degF>K", "K>°C", "кгс/см2>kPa", "mW>W", "g>kg"]
-                  .map((pair) => pair.split(">").map(unitOf))
+                  .map((pair) => pair.split(">").map((text) => unitOf(units, text)))
                   .map(([from, to]) => (from ? conversion("x", from, to) : "ambiguous"));
-                """))
+                """, Units.TABLE))
                 .isEqualTo(List.of(
                         "x / 3.6",
                         "x * 1.852",

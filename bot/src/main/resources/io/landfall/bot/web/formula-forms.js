@@ -1,6 +1,6 @@
 // What some of the small forms do while they are filled in.
 import { copyOf, dataOf, find } from "./elements.js";
-import { UNITS, conversion, unitOf } from "./formula-units.js";
+import { conversion, unitOf, unitsIn } from "./formula-units.js";
 
 /** @typedef {(form: HTMLFormElement, vocabulary: import("./formula-completion.js").Vocabulary, fields: import("./formula-dialog.js").Fields) => void} Assistant */
 
@@ -14,11 +14,12 @@ function convertUnit(form, vocabulary) {
   const [column, from, to] = ["column", "from", "to"].map((name) => find(form, `[name=${name}]`, HTMLSelectElement));
   const [title, unit] = ["title", "unit"].map((name) => find(form, `[name=${name}]`, HTMLInputElement));
   const formula = find(form, "[name=formula]", HTMLTextAreaElement);
+  const units = unitsIn(dataOf(from).units);
   const option = (/** @type {import("./formula-units.js").Unit} */ each) => new Option(each.symbol, each.id);
-  const chosen = (/** @type {HTMLSelectElement} */ select) => UNITS.find((each) => each.id === select.value);
+  const chosen = (/** @type {HTMLSelectElement} */ select) => units.find((each) => each.id === select.value);
   dataOf(from).quantities.split(", ").forEach((label, quantity) => {
     from.appendChild(Object.assign(document.createElement("optgroup"), { label }))
-      .append(...UNITS.filter((each) => each.quantity === quantity).map(option));
+      .append(...units.filter((each) => each.quantity === quantity).map(option));
   });
   let proposed = "";
   form.addEventListener("change", ({ target }) => {
@@ -28,16 +29,16 @@ function convertUnit(form, vocabulary) {
     }
     const suffix = UNIT_IN_TITLE.exec(source.label)?.slice(1).join("") ?? "";
     if (target === column) {
-      from.value = unitOf(source.about || suffix)?.id ?? "";
+      from.value = unitOf(units, source.about || suffix)?.id ?? "";
     }
     if (target !== to) {
-      to.replaceChildren(...UNITS.filter((each) => each.quantity === chosen(from)?.quantity && each !== chosen(from)).map(option));
+      to.replaceChildren(...units.filter((each) => each.quantity === chosen(from)?.quantity && each !== chosen(from)).map(option));
     }
     const [given, wanted] = [from, to].map(chosen);
     unit.value = wanted?.symbol ?? "";
     formula.value = given && wanted ? conversion(source.text, given, wanted) : "";
     if (title.value === proposed) {
-      const bare = suffix === source.about || unitOf(suffix) ? source.label.replace(UNIT_IN_TITLE, "") : source.label;
+      const bare = suffix === source.about || unitOf(units, suffix) ? source.label.replace(UNIT_IN_TITLE, "") : source.label;
       title.value = proposed = to.value && `${bare} ${to.dataset.word} ${unit.value}`; // with a comma, the bare name would mean two columns
     }
     changed(form);

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param format patterns of dates and times in place of the declared ones; empty if those hold
  * @param currency ISO code of the currency that amounts may name, or else the unit that may follow a number; empty if there is none
  * @param missing the texts that are read as a missing value
+ * @param conversion of numbers that the file has in another unit
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Spelling(
@@ -22,11 +23,28 @@ public record Spelling(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String format,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String currency,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> missing,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Trait> traits) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Trait> traits,
+        Optional<Conversion> conversion) {
     /** Copies the lists. */
     public Spelling {
         missing = List.copyOf(missing);
         traits = List.copyOf(traits);
+    }
+
+    /** Of values in the unit of their column. */
+    public Spelling(
+            String decimal,
+            Optional<DateOrder> order,
+            String format,
+            String currency,
+            List<String> missing,
+            List<Trait> traits) {
+        this(decimal, order, format, currency, missing, traits, Optional.empty());
+    }
+
+    /** The same spelling of numbers in another unit. */
+    public Spelling with(Conversion toColumn) {
+        return new Spelling(decimal, order, format, currency, missing, traits, Optional.of(toColumn));
     }
 
     /** Orders of day, month and year. */

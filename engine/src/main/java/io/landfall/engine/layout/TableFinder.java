@@ -17,6 +17,7 @@ import io.landfall.engine.layout.header.ColumnMatch;
 import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.layout.header.CrossTable;
 import io.landfall.engine.layout.header.DeclaredHead;
+import io.landfall.engine.layout.header.FieldUnits;
 import io.landfall.engine.layout.header.PeriodAbove;
 import io.landfall.engine.layout.header.TextHead;
 import io.landfall.engine.layout.header.TitleParameters;
@@ -55,7 +56,7 @@ public final class TableFinder {
 
     /** A frame with its rows of units, the column of each field, and the fields that the contract does not name. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Columns(Frame frame, int[] ofField, List<Integer> unknown) {}
+    record Columns(Frame frame, int[] ofField, List<Integer> unknown, FieldUnits units) {}
 
     /** What a text or a sheet is like above its body; see {@link TextHead}. */
     private record Source(int entry, Syntax syntax, long firstLine, boolean asDeclared) {}
@@ -124,10 +125,8 @@ public final class TableFinder {
                             || !shape.fit(frame.below().get(0)).isData());
             frame = frame.withUnits(Math.max(UnitRows.count(frame.below(), shape), isDeclared ? 1 : 0));
         }
-        return new Columns(
-                frame,
-                columnOfField,
-                new ColumnMatch(contract, names, frame, columnOfField, decisions, onSheet).settle(true));
+        ColumnMatch match = new ColumnMatch(contract, names, frame, columnOfField, decisions, onSheet);
+        return new Columns(frame, columnOfField, match.settle(true), match.units());
     }
 
     /** Whether each column with a position has its header there. */
@@ -217,6 +216,8 @@ public final class TableFinder {
         });
         added.report(decisions, sampled);
         char delimiter = head.syntax().delimiter();
+        boolean prefersPoint =
+                delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.');
         Table table = new Table(
                 head.entry(),
                 head.syntax(),
@@ -229,8 +230,7 @@ public final class TableFinder {
                         .withFilledDown(filled.stream()
                                 .map(field -> columns.ofField()[field])
                                 .toList()),
-                spellings.decide(
-                        delimiter == ',' || (delimiter != ';' && contract.csv().decimalSeparator() == '.')),
+                columns.units().addedTo(spellings.decide(prefersPoint)),
                 sorted.total(),
                 sampled);
         return CrossTable.pinned(contract, frame, table)
@@ -287,8 +287,8 @@ public final class TableFinder {
             throw ColumnMatch.otherTable(contract, found);
         }
         int[] columnOfField = names.match(found);
-        List<Integer> unknown =
-                new ColumnMatch(contract, names, frame, columnOfField, decisions, List.of()).settle(hasSchema);
+        ColumnMatch match = new ColumnMatch(contract, names, frame, columnOfField, decisions, List.of());
+        List<Integer> unknown = match.settle(hasSchema);
         new NewFields(contract, found, unknown).report(decisions, false);
         TitleColumns.values(List.of(), terms);
         Map<String, String> sources = new HashMap<>();
@@ -310,7 +310,7 @@ public final class TableFinder {
                 syntax,
                 Lines.NONE,
                 fields,
-                spellings.decide(contract.csv().decimalSeparator() == '.'),
+                match.units().addedTo(spellings.decide(contract.csv().decimalSeparator() == '.')),
                 Optional.empty(),
                 false);
     }

@@ -21,6 +21,9 @@ public final class ValueQuestions {
     /** The answer that {@code 01:05} is 65 seconds. */
     public static final String MINUTES = "minutes";
 
+    /** The answer that numbers are converted to the unit of their column. */
+    public static final String CONVERT = "convert";
+
     private ValueQuestions() {}
 
     /** The {@code examples} are the same bytes in each charset that fits, the likeliest first. */
@@ -114,6 +117,29 @@ public final class ValueQuestions {
                 .choice("same", Message.of("question.unit.same"))
                 .orRefuse()
                 .withoutRecommendation();
+    }
+
+    /**
+     * About a channel in a unit that can be converted. A difference of temperatures must not be shifted, so only a factor is recommended.
+     *
+     * @param isMatched whether the field is that column in any case; otherwise it may be another channel
+     */
+    public static Question conversion(Column column, String found, String unit, boolean isMatched, boolean isFactor) {
+        Message text = Message.of("run.other-unit")
+                .with("column", Decisions.shown(column.source()))
+                .with("found", found)
+                .with("unit", unit);
+        Question question = Entry.of(Kind.UNIT, column.name(), Decisions.scope(List.of(found)), text)
+                .choice(
+                        CONVERT,
+                        Message.of("run.other-unit.convert")
+                                .with("found", found)
+                                .with("unit", unit))
+                .choice(
+                        isMatched ? "same" : HeaderQuestions.ABSENT,
+                        isMatched ? Message.of("run.other-unit.same") : Message.of("run.other-unit.apart"))
+                .orRefuse();
+        return isFactor ? question : question.withoutRecommendation();
     }
 
     /** About a header that names another zone than its column has. The times are not converted, so no answer is recommended. */

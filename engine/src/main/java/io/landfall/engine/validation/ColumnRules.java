@@ -3,6 +3,7 @@ package io.landfall.engine.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.reading.Conversion;
 import io.landfall.engine.value.SpelledValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -23,6 +24,7 @@ final class ColumnRules {
     private final Charset charset;
     private final char decimalSeparator;
     private final Optional<SpelledValue> spelled;
+    private final Optional<Conversion> conversion;
     private final NumberParser numbers;
     private final Optional<ThousandsSeparator> thousands;
     private final Optional<NumberSymbols> symbols;
@@ -46,6 +48,7 @@ final class ColumnRules {
         this.decimalSeparator = dialect.decimalSeparator();
         this.charset = Charset.forName(dialect.charset());
         this.column = column;
+        this.conversion = written.conversion();
         this.numbers = new NumberParser(dialect.decimalSeparator());
         this.thousands = dialect.thousandsSeparator() == CsvDialect.NONE
                 ? Optional.empty()
@@ -218,7 +221,8 @@ final class ColumnRules {
             if (!numbers.parseDouble(bytes, start, length)) {
                 return "type";
             }
-            double value = numbers.doubleResult();
+            double value =
+                    conversion.isPresent() ? conversion.get().of(numbers.doubleResult()) : numbers.doubleResult();
             doubles.set(row, value);
             return value < minimumDouble ? "minimum" : value > maximumDouble ? "maximum" : HOLDS;
         }

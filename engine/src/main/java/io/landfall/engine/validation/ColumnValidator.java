@@ -48,6 +48,7 @@ abstract sealed class ColumnValidator {
                     : new TextValues(rules, fields, column, dialect);
         }
         boolean usual = column.pattern().isEmpty()
+                && written.conversion().isEmpty()
                 && column.allowed().isEmpty()
                 && dialect.thousandsSeparator() == CsvDialect.NONE;
         if (usual && column.type() instanceof ColumnType.Float64) {

@@ -80,7 +80,11 @@ final class PlainValues {
     static Stream<String> spellings(WrittenColumn written, String value) {
         ColumnType type = written.column().type();
         if (SpelledValue.isNumber(type)) {
-            return Stream.of(value.replace('.', written.dialect().decimalSeparator()));
+            String inFile = written.conversion()
+                    .flatMap(conversion -> number(value).map(conversion::back))
+                    .map(PlainValues::plain)
+                    .orElse(value);
+            return Stream.of(inFile.replace('.', written.dialect().decimalSeparator()));
         }
         Stream<Optional<String>> formatted = Stream.empty();
         if (type instanceof ColumnType.Date date) {

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Percent;
+import io.landfall.contract.reading.Conversion;
 import io.landfall.contract.reading.Spelling;
 import io.landfall.engine.value.TimeTypes;
 import io.landfall.engine.value.WrittenTime;
@@ -49,6 +50,10 @@ public record WrittenColumn(Column column, CsvDialect dialect, Optional<Spelling
                         symbols,
                         missing),
                 spelling);
+    }
+
+    Optional<Conversion> conversion() {
+        return spelling.flatMap(Spelling::conversion);
     }
 
     /** Whether a text is a value of the column's type, or a missing one, as the contract declares it. */

@@ -126,6 +126,8 @@ class QuestionIdsTest {
                 "date-order@1f-path-mdy *MDY DMY");
         has(ValueQuestions.clock("Lap", true), "unit:clock@a2baa08ca9b1 *minutes hours");
         has(ValueQuestions.unit(LOAD, "t"), "unit:load@e3b98a4da31a same refuse");
+        has(ValueQuestions.conversion(LOAD, "t", "kg", true, true), "unit:load@e3b98a4da31a *convert same refuse");
+        has(ValueQuestions.conversion(LOAD, "t", "kg", false, false), "unit:load@e3b98a4da31a convert absent refuse");
         has(
                 ValueQuestions.currency(LOAD, List.of("EUR", "USD"), "EUR", List.of("USD")),
                 "unit:load@055360f469b8 *reject refuse");

@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.policy.DoubtPolicy;
-import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -48,6 +47,7 @@ public final class ColumnMatch {
     private final Decisions decisions;
     private final int[] columnOfField;
     private final RowShape shape;
+    private final FieldUnits units;
     private final Set<String> ignored;
     private final List<Integer> onSheet;
 
@@ -65,6 +65,7 @@ public final class ColumnMatch {
         this.frame = frame;
         this.columnOfField = columnOfField;
         this.decisions = decisions;
+        this.units = new FieldUnits(contract, frame, decisions);
         this.shape = frame.shape();
         this.ignored =
                 contract.reading().ignoredColumns().stream().map(HeaderKey::of).collect(Collectors.toSet());
@@ -121,6 +122,7 @@ public final class ColumnMatch {
         decisions.watcher().see(frame.names(), frame.below(), columnOfField);
         noteOtherSpellings();
         followRemarks();
+        units.match(missing(), unknown(), columnOfField);
         boolean isOtherTable = !missing().isEmpty() && !unknown().isEmpty() && !findNewNames();
         List<Column> absent = missing().stream().map(contract.columns()::get).toList();
         List<Message> unknown = unknown().stream().map(this::called).toList();
@@ -131,7 +133,9 @@ public final class ColumnMatch {
                     .ifPresent(decisions::note);
         }
         noteEqualHeaders();
-        checkUnits();
+        for (int field : read()) {
+            units.check(field, columnOf(field));
+        }
         checkZones();
         TimeScale.check(contract, frame, columnOfField, decisions);
         StatedRate.check(contract, frame.titles(), decisions);
@@ -361,14 +365,9 @@ public final class ColumnMatch {
         return hasOwnName(field) ? Question.HEADER_PREFIX + frame.names().get(field) : "field:" + (field + 1);
     }
 
-    private void checkUnits() throws UnreadableFileException {
-        for (int field : read()) {
-            String unit = frame.unit(field);
-            Column column = columnOf(field);
-            if (!unit.isEmpty() && !isSameUnit(column.unit().orElse(unit), unit)) {
-                decisions.decide(ValueQuestions.unit(column, unit));
-            }
-        }
+    /** The units that {@link #settle} has found. */
+    public FieldUnits units() {
+        return units;
     }
 
     /** Only if the zone of a column is that of its own header: one that a person has chosen may cover several offsets. */
@@ -385,13 +384,5 @@ public final class ColumnMatch {
                 }
             }
         }
-    }
-
-    private static boolean isSameUnit(String declared, String found) {
-        return HeaderKey.of(declared).equals(HeaderKey.of(found))
-                || TimeBase.Elapsed.of("", declared)
-                        .filter(time ->
-                                TimeBase.Unit.of(found).map(time.unit()::equals).orElse(time.since1970()))
-                        .isPresent();
     }
 }

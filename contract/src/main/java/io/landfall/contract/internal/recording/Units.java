@@ -1,0 +1,75 @@
+package io.landfall.contract.internal.recording;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.reading.Conversion;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The usual units of measure, for runs that come in another one and for the page's formulas. */
+public final class Units {
+    /**
+     * JSON with the units of each quantity. A unit has its spellings (English, Russian, others), its size, and its reading at the
+     * quantity's zero. Sizes are the exact definitions, in a base that keeps them finite decimals where there is one.
+     */
+    public static final String TABLE = read();
+
+    private static final JsonNode QUANTITIES = Json.read(TABLE.getBytes(StandardCharsets.UTF_8), JsonNode.class);
+    private static final Pattern PUNCTUATION = Pattern.compile("[\\s.·*^-]");
+
+    private Units() {}
+
+    private static String read() {
+        try (InputStream table = Objects.requireNonNull(Units.class.getResourceAsStream("units.json"))) {
+            return new String(table.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Empty unless the two are different units of one quantity. */
+    public static Optional<Conversion> conversion(String from, String to) {
+        if (from.isEmpty() || from.equals(to)) {
+            return Optional.empty();
+        }
+        return QUANTITIES
+                .valueStream()
+                .flatMap(units -> named(units, from)
+                        .flatMap(given -> named(units, to)
+                                .filter(wanted -> !wanted.equals(given))
+                                .map(wanted -> between(given, wanted))))
+                .findFirst();
+    }
+
+    private static Conversion between(JsonNode from, JsonNode to) {
+        BigDecimal factor = from.path(1).decimalValue();
+        BigDecimal divisor = to.path(1).decimalValue();
+        BigDecimal offset = to.path(2)
+                .decimalValue()
+                .multiply(divisor)
+                .subtract(from.path(2).decimalValue().multiply(factor));
+        return new Conversion(factor, offset, divisor);
+    }
+
+    private static Stream<JsonNode> named(JsonNode units, String spelling) {
+        return units.valueStream()
+                .filter(unit ->
+                        List.of(plain(unit.path(0).asText()).split("\\|", -1)).contains(plain(spelling)));
+    }
+
+    /** Case is kept: mW is not MW. */
+    private static String plain(String text) {
+        return PUNCTUATION
+                .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
+                .replaceAll("");
+    }
+}

@@ -1,0 +1,145 @@
+package io.landfall.engine.layout.header;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.formula.FormulaNames;
+import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.recording.TimeBase;
+import io.landfall.contract.internal.recording.Units;
+import io.landfall.contract.reading.Conversion;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Spelling;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.question.ValueQuestions;
+import io.landfall.format.source.UnreadableFileException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Asks about the fields of a table that have another unit than their columns. The channels of a run can be converted. */
+public final class FieldUnits {
+    /** {@code U/mV}, {@code alt_ft}. */
+    private static final Pattern SUFFIX = Pattern.compile("(.+?)(?:/(.+)|[_ ]([^_ ]+))");
+
+    private final DatasetContract contract;
+    private final Frame frame;
+    private final Decisions decisions;
+    private final boolean isRun;
+    private final Map<String, Conversion> conversions = new HashMap<>();
+
+    /** A header's name as a key, and what may be its unit. */
+    private record Heading(String name, String unit) {
+        static Heading of(String header) {
+            Matcher suffix = SUFFIX.matcher(header);
+            return FormulaNames.unitIn(header).isEmpty() && suffix.matches()
+                    ? new Heading(HeaderKey.of(suffix.group(1)), header.substring(suffix.end(1) + 1))
+                    : new Heading(HeaderKey.of(FormulaNames.withoutUnit(header)), FormulaNames.unitIn(header));
+        }
+    }
+
+    FieldUnits(DatasetContract contract, Frame frame, Decisions decisions) {
+        this.contract = contract;
+        this.frame = frame;
+        this.decisions = decisions;
+        this.isRun = Recording.of(contract).isPresent();
+    }
+
+    /** Gives each missing column the unknown field that has its name and another unit, if a person wants that converted. */
+    void match(List<Integer> missing, List<Integer> unknown, int[] columnOfField) throws UnreadableFileException {
+        Map<String, List<Integer>> fields = unknown.stream()
+                .collect(Collectors.groupingBy(
+                        field -> Heading.of(frame.names().get(field)).name()));
+        for (int index : missing) {
+            Column column = contract.columns().get(index);
+            Heading own = Heading.of(column.source());
+            String name = own.unit().equals(unitOf(column)) ? own.name() : HeaderKey.of(column.source());
+            for (int field : fields.getOrDefault(name, List.of())) {
+                if (columnOfField[field] < 0
+                        && offers(column, Heading.of(frame.names().get(field)).unit(), false)
+                        && isConverted(column)) {
+                    columnOfField[field] = index;
+                    break;
+                }
+            }
+        }
+    }
+
+    /** Compares the unit of a field, from the line of units or else from its header, with that of its column. */
+    void check(int field, Column column) throws UnreadableFileException {
+        String unit = frame.unit(field);
+        if (isConverted(column)
+                || offers(
+                        column,
+                        unit.isEmpty() ? FormulaNames.unitIn(frame.names().get(field)) : unit,
+                        true)) {
+            return;
+        }
+        if (!unit.isEmpty() && !isSame(column.unit().orElse(unit), unit)) {
+            decisions.decide(ValueQuestions.unit(column, unit));
+        }
+    }
+
+    /** Asks whether to convert; false if that is not possible. Integers and decimals might not hold the result. */
+    private boolean offers(Column column, String found, boolean isMatched) throws UnreadableFileException {
+        Optional<Conversion> conversion = isRun && column.type() instanceof ColumnType.Float64
+                ? Units.conversion(found, unitOf(column))
+                : Optional.empty();
+        if (conversion.isEmpty()) {
+            return false;
+        }
+        Question question = ValueQuestions.conversion(
+                column,
+                found,
+                unitOf(column),
+                isMatched,
+                conversion.get().offset().signum() == 0);
+        String unconverted = question.choices().get(1).value();
+        if (decisions.decide(question, unconverted).equals(ValueQuestions.CONVERT)) {
+            conversions.put(column.name(), conversion.get());
+        }
+        return true;
+    }
+
+    /** The unit in which files have a column. Where the contract changes its values, the declared one may be that of the result. */
+    private String unitOf(Column column) {
+        boolean isChanged =
+                contract.preprocess().stream().anyMatch(step -> step.column().equals(column.name()))
+                        || contract.sql()
+                                .filter(sql -> !sql.text().isBlank()
+                                        || sql.columns().stream()
+                                                .anyMatch(term -> term.name().equals(column.name())))
+                                .isPresent();
+        String inHeader = FormulaNames.unitIn(column.source());
+        return isChanged || !inHeader.isEmpty() ? inHeader : column.unit().orElse("");
+    }
+
+    private boolean isConverted(Column column) {
+        return conversions.containsKey(column.name());
+    }
+
+    private static boolean isSame(String declared, String found) {
+        return HeaderKey.of(declared).equals(HeaderKey.of(found))
+                || TimeBase.Elapsed.of("", declared)
+                        .filter(time ->
+                                TimeBase.Unit.of(found).map(time.unit()::equals).orElse(time.since1970()))
+                        .isPresent();
+    }
+
+    /** The spellings of the table's columns, with the conversions that people have chosen. */
+    public Map<String, Spelling> addedTo(Map<String, Spelling> spellings) {
+        Map<String, Spelling> all = new HashMap<>(spellings);
+        conversions.forEach((column, conversion) -> all.put(
+                column,
+                spellings
+                        .getOrDefault(column, Spelling.of(List.of(), List.of()))
+                        .with(conversion)));
+        return all;
+    }
+}
