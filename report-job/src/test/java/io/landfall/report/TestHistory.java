@@ -88,14 +88,19 @@ final class TestHistory {
 
     /** Accepts rows of item, quantity and price that were booked at a time in Moscow, and ordered in January. */
     Version accept(String name, int generation, String sender, String time, String... rows) throws IOException {
-        FileRef file = TestWarehouse.file("stock", name, generation);
-        LocalDateTime booked = LocalDateTime.parse(time);
-        String part = warehouse.part(
-                file,
-                0,
+        return accept(
+                TestWarehouse.file("stock", name, generation),
+                sender,
+                LocalDateTime.parse(time),
+                rows.length,
                 "SELECT DATE '2026-01-05' AS ordered, TIMESTAMPTZ '" + time
                         + ":00+03' AS booked, i AS item, q::BIGINT AS quantity, p::DOUBLE AS price" + " FROM (VALUES ("
                         + String.join("), (", rows) + ")) t(i, q, p)");
+    }
+
+    /** Accepts the rows of a query. */
+    Version accept(FileRef file, String sender, LocalDateTime booked, int rows, String query) throws IOException {
+        String part = warehouse.part(file, 0, query);
         LedgerEntry entry = LedgerEntry.of(UnitRef.of(file), file)
                 .contract(contract.version(), contract.sha256())
                 .time(LedgerEntry.SEALED, booked.toInstant(ZoneOffset.UTC))
@@ -103,9 +108,9 @@ final class TestHistory {
                         0,
                         0,
                         1,
-                        new RowCounts(rows.length + rejected, rows.length, rejected, 0),
+                        new RowCounts(rows + rejected, rows, rejected, 0),
                         Map.of(),
-                        List.of(new Part(Part.Kind.CURATED, part, rows.length, 0)))))
+                        List.of(new Part(Part.Kind.CURATED, part, rows, 0)))))
                 .build();
         warehouse.write(entry);
         Version version = Version.of(

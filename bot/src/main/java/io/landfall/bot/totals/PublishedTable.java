@@ -125,7 +125,7 @@ public record PublishedTable(Queries queries, TotalRules rules, String name, Lis
                         UnitTotals.MAX_UNITS + 1);
     }
 
-    private Optional<String> values(String column, Predicate<Field> fits, Function<Field, String> term) {
+    Optional<String> values(String column, Predicate<Field> fits, Function<Field, String> term) {
         return stored.stream()
                 .filter(field -> field.name().equals(column))
                 .filter(fits)

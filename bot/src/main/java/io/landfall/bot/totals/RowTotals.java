@@ -145,7 +145,7 @@ public final class RowTotals {
                         ",", "_file || '/' || " + micros(time.orElse("NULL::timestamp")) + " = ANY ('{", "}')"));
     }
 
-    private static String micros(String term) {
+    static String micros(String term) {
         return "(extract(epoch FROM " + term + ") * 1000000)::bigint";
     }
 

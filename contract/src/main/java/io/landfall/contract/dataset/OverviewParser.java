@@ -3,6 +3,7 @@ package io.landfall.contract.dataset;
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.formula.Parser;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.summary.Summaries;
@@ -108,8 +109,14 @@ final class OverviewParser {
             if (figures.stream().map(NamedFigure::name).anyMatch(name::equalsIgnoreCase)) {
                 problems.value(item.appendProperty("name"), "is the name of an earlier figure; choose another");
             }
-            figures.add(new NamedFigure(
-                    name, document.text(item.appendProperty("formula")).orElse("")));
+            JsonPointer formula = item.appendProperty("formula");
+            try {
+                document.text(formula).ifPresent(Parser::parse);
+            } catch (FormulaException e) {
+                problems.value(
+                        formula, "has a mistake at character " + (e.mistake().offset() + 1) + ": " + e.getMessage());
+            }
+            figures.add(new NamedFigure(name, document.text(formula).orElse("")));
         }
         return figures;
     }

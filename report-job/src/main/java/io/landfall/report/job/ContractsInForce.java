@@ -7,15 +7,36 @@ import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.report.form.ReportRefusedException;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The contracts that are in force when a report is made. */
 public final class ContractsInForce implements Contracts {
+    private static final Logger LOG = LoggerFactory.getLogger(ContractsInForce.class);
+
     private final ContractStore store;
 
     public ContractsInForce(ContractStore store) {
         this.store = store;
+    }
+
+    /** All that this release can read. */
+    public List<DatasetContract> all() throws IOException {
+        List<DatasetContract> all = new ArrayList<>();
+        for (Map.Entry<String, String> one :
+                store.current().map(ContractSet::contracts).orElse(Map.of()).entrySet()) {
+            try {
+                all.add(store.contract(one.getKey(), one.getValue()));
+            } catch (InvalidContractException e) {
+                // It must not stop the reports of other datasets. A figure that names it is refused.
+                LOG.warn("figures can't read {}: {}", one.getKey(), e.getMessage());
+            }
+        }
+        return all;
     }
 
     /** The first one that names a form. */

@@ -1,9 +1,11 @@
 package io.landfall.report.query;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFile.Option;
 import io.landfall.contract.form.FormFolder;
+import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.spark.FastDays;
@@ -129,6 +131,16 @@ public final class FormQueries implements Results {
     @Override
     public boolean isElapsed() {
         return source.isElapsed();
+    }
+
+    /** Calculates figures for the report's days and files. */
+    public FigureSource figures() {
+        return tables.figures();
+    }
+
+    /** Reads the contracts in force. A figure must get only those that its author may see. */
+    public List<DatasetContract> datasets() {
+        return tables.figures().datasets();
     }
 
     /** Which rows the results so far depend on. */

@@ -227,19 +227,18 @@ final class ReportRows {
     private MarkedRows read(StoredRows stored) {
         List<SourceFile> own = source.sealed();
         MarkedRows marked = MarkedRows.of(stored.read(isMentioned()), source.files(), source.contract())
-                .map(rows -> withSnapshotDays(CuratedRows.withIds(rows, own)));
+                .map(rows -> withSnapshotDays(CuratedRows.withIds(rows, own), source.rules(), own));
         return own.size() == source.contenders().size()
                 ? marked
                 : marked.map(rows -> rows.filter(col(CuratedRows.FILE_ID)
                         .isin(own.stream().map(SourceFile::id).toArray())));
     }
 
-    private Dataset<Row> withSnapshotDays(Dataset<Row> rows) {
-        TotalRules rules = source.rules();
+    static Dataset<Row> withSnapshotDays(Dataset<Row> rows, TotalRules rules, List<SourceFile> files) {
         if (!rules.isSnapshots()) {
             return rows;
         }
-        List<Row> days = source.sealed().stream()
+        List<Row> days = files.stream()
                 .map(file ->
                         RowFactory.create(file.id(), rules.day(file.version().orElseThrow())))
                 .toList();

@@ -65,6 +65,7 @@ final class ReportTables {
     private final ReportSource source;
     private final List<SourceFile> sealed;
     private final RunTables runs;
+    private final ReportFigures figures;
     private final List<Message> moved;
     private @Nullable StoredRows stored;
     private @Nullable ReportRows reportRows;
@@ -83,6 +84,7 @@ final class ReportTables {
         this.source = DefaultChannels.chosenFor(stored == null ? source : source.withColumnsOf(stored), parts);
         this.sealed = source.sealed();
         this.runs = new RunTables(spark, this.source, parts, this::rows);
+        this.figures = new ReportFigures(spark, root, source, this::stored);
     }
 
     /** A table; empty if there is none of this name. */
@@ -135,13 +137,20 @@ final class ReportTables {
         }
     }
 
+    ReportFigures figures() {
+        return figures;
+    }
+
+    private StoredRows stored() {
+        if (stored == null) {
+            stored = new StoredRows(spark, root, source.contract(), SourceFile.entries(source.contenders()));
+        }
+        return stored;
+    }
+
     private ReportRows rows() {
         if (reportRows == null) {
-            reportRows = new ReportRows(
-                    stored == null
-                            ? new StoredRows(spark, root, source.contract(), SourceFile.entries(source.contenders()))
-                            : stored,
-                    source);
+            reportRows = new ReportRows(stored(), source);
         }
         return reportRows;
     }
@@ -156,6 +165,11 @@ final class ReportTables {
             totals.comparisons().forEach(remark -> all.add(new Omitted("compared", 0, remark)));
         }
         all.addAll(omitted);
+        for (Message remark : figures.remarks()) {
+            if (all.stream().map(Omitted::remark).noneMatch(remark::equals)) {
+                all.add(new Omitted("figures", 0, remark));
+            }
+        }
         moved.forEach(remark -> all.add(new Omitted("moved", 0, remark)));
         source.column(ReportRows.TIME)
                 .filter(time -> source.form().name().equals(ReportBinding.TABLE_FORM))

@@ -37,7 +37,7 @@ public final class Evaluator {
     /**
      * Checks the functions and their numbers of values.
      *
-     * @param isLeaf is asked first for each part, from the outside in
+     * @param isLeaf is input first for each part, from the outside in
      * @throws FormulaException at the first mistake
      */
     public static void check(Node node, Predicate<Node> isLeaf) {
@@ -87,7 +87,7 @@ public final class Evaluator {
     /**
      * The value of a formula that was {@linkplain #check checked}.
      *
-     * @param leaves is asked first for each part, and is empty for those that are to be calculated
+     * @param leaves is input first for each part, and is empty for those that are to be calculated
      */
     public static Value evaluate(Node node, Function<Node, Optional<Value>> leaves) {
         return leaves.apply(node).orElseGet(() -> switch (node.kind()) {
@@ -106,10 +106,10 @@ public final class Evaluator {
     private static Value call(Node call, List<Value> values) {
         return switch (call.text()) {
             case "NULL" -> Value.NONE;
-            case "TRUE", "FALSE" -> new Value.Truth(call.text().equals("TRUE"));
-            case "ISBLANK", "ISERROR" -> new Value.Truth(values.get(0) instanceof Value.Missing);
+            case "TRUE", "FALSE" -> new Value.Bool(call.text().equals("TRUE"));
+            case "ISBLANK", "ISERROR" -> new Value.Bool(values.get(0) instanceof Value.Missing);
             case "IFERROR" -> values.get(values.get(0) instanceof Value.Missing ? 1 : 0);
-            case "NOT" -> choose(values.get(0), new Value.Truth(false), new Value.Truth(true));
+            case "NOT" -> choose(values.get(0), new Value.Bool(false), new Value.Bool(true));
             case "IF" -> choose(values.get(0), values.get(1), values.size() > 2 ? values.get(2) : Value.NONE);
             case "AND", "OR" -> joined(values, call.text().equals("OR"));
             case "&", "CONCAT" ->
@@ -138,8 +138,8 @@ public final class Evaluator {
     }
 
     private static Value choose(Value condition, Value yes, Value no) {
-        if (condition instanceof Value.Truth truth) {
-            return truth.value() ? yes : no;
+        if (condition instanceof Value.Bool bool) {
+            return bool.value() ? yes : no;
         }
         return condition instanceof Value.Missing
                 ? condition
@@ -148,9 +148,9 @@ public final class Evaluator {
 
     /** One true value decides OR, and one false value AND, also beside missing ones. */
     private static Value joined(List<Value> values, boolean deciding) {
-        return values.contains(new Value.Truth(deciding))
-                ? new Value.Truth(deciding)
-                : values.stream().reduce(new Value.Truth(!deciding), (all, next) -> choose(next, all, all));
+        return values.contains(new Value.Bool(deciding))
+                ? new Value.Bool(deciding)
+                : values.stream().reduce(new Value.Bool(!deciding), (all, next) -> choose(next, all, all));
     }
 
     private static Value compare(String sign, Value left, Value right) {
@@ -159,11 +159,11 @@ public final class Evaluator {
                 && !filled(both).isEmpty()
                 && both.stream().noneMatch(Value.Number.class::isInstance)) {
             return missing(filled(both))
-                    .orElse(new Value.Truth(text(left).equalsIgnoreCase(text(right)) == sign.equals("=")));
+                    .orElse(new Value.Bool(text(left).equalsIgnoreCase(text(right)) == sign.equals("=")));
         }
         return withNumbers(both, numbers -> {
             int order = numbers.get(0).round(COMPARED).compareTo(numbers.get(1).round(COMPARED));
-            return new Value.Truth(sign.contains(List.of("<", "=", ">").get(order + 1)));
+            return new Value.Bool(sign.contains(List.of("<", "=", ">").get(order + 1)));
         });
     }
 
@@ -171,8 +171,8 @@ public final class Evaluator {
         if (value instanceof Value.Number number) {
             return number.shown().toPlainString();
         }
-        if (value instanceof Value.Truth truth) {
-            return Boolean.toString(truth.value());
+        if (value instanceof Value.Bool bool) {
+            return Boolean.toString(bool.value());
         }
         return value instanceof Value.Text text ? text.value() : "";
     }

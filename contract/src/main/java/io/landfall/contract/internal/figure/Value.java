@@ -50,7 +50,7 @@ public sealed interface Value {
     }
 
     /** The result of a condition. */
-    record Truth(boolean value) implements Value {
+    record Bool(boolean value) implements Value {
         @Override
         public Optional<BigDecimal> number() {
             return Optional.empty();

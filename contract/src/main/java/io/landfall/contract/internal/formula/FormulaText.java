@@ -86,10 +86,22 @@ public final class FormulaText {
 
     /** The formula with other {@link #names}. */
     public static String renamed(String formula, UnaryOperator<String> rename) {
+        return replaced(formula, own(formula), name -> bracketed(rename.apply(name)));
+    }
+
+    /** The formula with other {@link #datasets}. */
+    public static String withDatasets(String formula, UnaryOperator<String> rename) {
+        return replaced(
+                formula,
+                tokens(formula).stream().filter(token -> token.kind() == Kind.DATASET),
+                name -> bracketed(rename.apply(name)) + "!");
+    }
+
+    private static String replaced(String formula, Stream<Token> names, UnaryOperator<String> written) {
         StringBuilder result = new StringBuilder();
         int done = 0;
-        for (Token name : own(formula).toList()) {
-            result.append(formula, done, name.start()).append(bracketed(rename.apply(name.text())));
+        for (Token name : names.toList()) {
+            result.append(formula, done, name.start()).append(written.apply(name.text()));
             done = name.end();
         }
         return result.append(formula, done, formula.length()).toString();

@@ -54,6 +54,15 @@ public record Recording(TimeBase time, Optional<String> phase, List<Column> chan
         return new Recording(time, report.column("phase"), channels, chosen.isEmpty() ? first : chosen);
     }
 
+    /** The time of a recording whose numbers are timestamps. */
+    public static Optional<TimeBase.Elapsed> since1970(DatasetContract contract) {
+        return of(contract)
+                .map(Recording::time)
+                .filter(TimeBase.Elapsed.class::isInstance)
+                .map(TimeBase.Elapsed.class::cast)
+                .filter(TimeBase.Elapsed::since1970);
+    }
+
     /** Whether a report form with this name is one of recordings. */
     public static boolean isForm(String form) {
         return form.startsWith("recording");

@@ -1,0 +1,239 @@
+package io.landfall.bot.totals;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.bot.TestDatabase;
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.figure.FigureSource;
+import io.landfall.contract.internal.figure.FigureTable;
+import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.servers.RandomFigures;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class PublishedFiguresTest {
+    private static final Days MARCH = new Days(LocalDate.of(2026, 3, 1), LocalDate.of(2026, 3, 31));
+    private static final String SENDERS = "{property: landfall.senders, value: [{name: North}, {name: South}]}";
+
+    private final List<DatasetContract> contracts = new ArrayList<>();
+    private Connection connection;
+    private int files;
+
+    @BeforeEach
+    void connect(@TempDir Path folder) throws Exception {
+        connection = DriverManager.getConnection(TestDatabase.url(folder), null, TestDatabase.password());
+        for (String script : List.of("schema.sql", "names.sql", "versions.sql")) {
+            sql(Files.readString(Path.of("../publish/src/main/resources/io/landfall/publish/postgres", script)));
+        }
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        connection.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void randomFiguresHaveTheValuesThatTheReportHas(RandomFigures.Rule rule) throws SQLException {
+        RandomFigures random = new RandomFigures(rule);
+        table("stock", "booked timestamptz, item text, quantity int8, price float8", random.contract());
+        for (RandomFigures.File file : random.files()) {
+            store("stock", file.sender(), file.query());
+            sql("INSERT INTO landfall._versions (_file, as_of, complete) VALUES (%s, '%s', true)"
+                    .formatted(files, file.date()));
+        }
+
+        assertThat(random.check(contracts.get(0), this::source)).isGreaterThan(1_000);
+    }
+
+    @Test
+    void aFormHasTotalsByLineAndRatiosOfTotals() throws SQLException {
+        budget();
+
+        assertThat(lines(
+                        Days.ALL,
+                        "_line",
+                        "SUM([fact])",
+                        "SUM([fact]) / SUM([fact]; \"sales\")",
+                        "SUM([fact]; \"South\")"))
+                .containsExactly("Sales, 10|200|1|100", "Other, 20|50|0.25|5", "Share, 30|25.00|0.125|5.00");
+        assertThat(lines(MARCH, "_sender", "SUM([fact])", "SUM([fact]; \"30\")", "SUM([fact]; [code] = 30)"))
+                .containsExactly("North|several-lines|25.00|25.00", "South|several-lines|5.00|5.00");
+    }
+
+    @Test
+    void aYearsPlanWithSendersAcrossIsWholeInEachOfItsMonths() throws SQLException {
+        budget();
+        dataset(
+                "plan",
+                "year date, name text, code text, north int8, south int8, total int8, before int8",
+                "{property: landfall.overview, value: {sums: [north, south, total, before]}}",
+                "{property: landfall.fixedForm, value: {by: [name, code], months: 12, lines: ['All sales, 010', 'Other, 25']}}");
+        store(
+                "plan",
+                "",
+                "VALUES (DATE '2026-12-31', 'All sales', '010', 700, 300, 1000, 900), ('2026-12-31', 'Other', '25', 1, 2, 3, 4)");
+        store("plan", "", "VALUES (DATE '2027-12-31', 'All sales', '010', 7000, 3000, 10000, 1000)");
+        String sales = "SUM([plan]![total]; \"10\")";
+
+        assertThat(lines(MARCH, "_line", "SUM([plan]![total])"))
+                .containsExactly("Sales, 10|1000", "Other, 20|no-values", "Share, 30|no-values");
+        assertThat(lines(Days.ALL, "_month", sales)).containsExactly("2026-02-01|1000", "2026-03-01|1000");
+        assertThat(lines(Days.ALL, "_sender", sales, "SUM([plan]![before]; \"10\")"))
+                .containsExactly("North|700|unmatched", "South|300|unmatched");
+        assertThat(lines(MARCH, "_file", sales)).containsExactly("f2-g1|700", "f3-g1|300");
+        FigureTable table = read(MARCH, List.of("_line", "_sender"), "SUM([fact]) / SUM([plan]![total])");
+        assertThat(table.where("_line", "Sales, 10"::equals).total()).containsExactly(Value.of(new BigDecimal("0.16")));
+    }
+
+    @Test
+    void aDatedDatasetIsCutToThePeriod() throws SQLException {
+        budget();
+        dataset("trips", "day date, km int8", SENDERS);
+        dataset("unsent", "km int8");
+        sql("DELETE FROM landfall.tables WHERE name = 'unsent'");
+        store("trips", "North", "VALUES (DATE '2026-02-01', 1), ('2026-03-31', 20), ('2026-04-01', 300)");
+
+        assertThat(lines(MARCH, "_sender", "SUM([trips]![km])")).containsExactly("North|20", "South|no-values");
+        assertThat(lines(Days.ALL, "_year", "SUM([trips]![km])", "SUM([unsent]![km])"))
+                .containsExactly("2026-01-01|21|no-values");
+        assertThat(lines(MARCH, "_line", "SUM([trips]![km])")).contains("Sales, 10|unmatched");
+    }
+
+    @Test
+    void spellingsOfAUnitAreOneAndUnitsAreNeverAdded() throws SQLException {
+        dataset("goods", "unit text, n int8", "{property: landfall.overview, value: {sums: [n], per: {n: [unit]}}}");
+        store("goods", "", "VALUES ('kg', 1), ('Kg.', 20), ('pcs', 300)");
+
+        assertThat(lines(Days.ALL, "_unit", "SUM([n])", "COUNT()")).containsExactly("Kg.|21|2", "pcs|300|1");
+        assertThat(lines(Days.ALL, "_file", "MAX([n])", "COUNT()")).containsExactly("f1-g1|several-units|3");
+    }
+
+    @Test
+    void aRunHasPhasesParametersAndNamedFigures() throws SQLException {
+        dataset(
+                "rig",
+                "t float8, step text, bar float8",
+                "{property: landfall.report, value: {form: recording-summary, columns: {time: t, phase: step}}}",
+                "{property: landfall.figures, value: [{name: Drop, formula: 'FIRST([bar]; \"hold\") - LAST([bar]; \"hold\")'}]}");
+        store(
+                "rig",
+                "",
+                "VALUES (0, 'fill', 9.0), (1, 'hold', 8.3), (2, 'hold', 8.1), (3, 'hold', NULL), (4, 'vent', 'NaN')");
+        store("rig", "", "VALUES (0, 'fill', 4)");
+        sql(
+                "INSERT INTO landfall.parameters VALUES (1, 'title.serial', '0042'), (1, 'title.mass', '2 kg'), (1, 'title.date', '2026-03-05'), (2, 'title.mass', '2 t')");
+
+        assertThat(lines(
+                        Days.ALL,
+                        "_file",
+                        "[drop]",
+                        "[serial]",
+                        "MAX([bar]) / [mass, kg]",
+                        "[mass] * 2",
+                        "LAST([step])"))
+                .containsExactly(
+                        "f1-g1|0.2|0042|4.5|no-number|vent",
+                        "f2-g1|no-values|unknown-name|parameter-unit|no-number|fill");
+        assertThat(lines(Days.ALL, "_sender", "[mass]", "LAST([bar])"))
+                .containsExactly("|several-values|several-values");
+        assertThat(lines(MARCH, "_file", "[serial]")).containsExactly("f1-g1|0042");
+    }
+
+    private void budget() throws SQLException {
+        dataset(
+                "budget",
+                "month date, label text, code text, fact int8",
+                SENDERS,
+                "{property: landfall.overview, value: {sums: [fact]}}",
+                "{property: landfall.fixedForm, value: {by: [label, code], lines: ['Sales, 10', 'Other, 20', 'Share, 30'],"
+                        + " unsummed: ['Share, 30'], formulas: ['[30] = [20] / [10] * 100']}}");
+        String form =
+                "SELECT DATE '%s', * FROM (VALUES ('Sales', '10', %s), ('OTHER', '20', %s), ('Share', '30', %s)) v";
+        store("budget", "North", form.formatted("2026-02-28", 40, 30, 75));
+        store("budget", "North", form.formatted("2026-03-31", 60, 15, 25));
+        store("budget", "South", form.formatted("2026-03-31", 100, 5, 5));
+    }
+
+    private FigureSource source(Days days) {
+        return new PublishedFigures(new Queries(connection), contracts.get(0), days, Optional.empty());
+    }
+
+    private FigureTable read(Days days, List<String> groups, String... formulas) {
+        return source(days)
+                .read(
+                        Stream.of(formulas)
+                                .map(formula -> Figure.parse(formula, contracts.get(0), contracts))
+                                .toList(),
+                        groups);
+    }
+
+    private List<String> lines(Days days, String group, String... formulas) {
+        return read(days, List.of(group), formulas).by(List.of(group)).stream()
+                .map(line -> line.keys().get(0)
+                        + line.values().stream()
+                                .map(value -> "|" + shown(value))
+                                .collect(Collectors.joining()))
+                .toList();
+    }
+
+    private static String shown(Value value) {
+        if (value instanceof Value.Missing missing) {
+            return missing.why().code().replaceFirst(".*\\.", "");
+        }
+        return value instanceof Value.Text text
+                ? text.value()
+                : value.number().orElseThrow().toPlainString();
+    }
+
+    private void dataset(String name, String columns, String... properties) throws SQLException {
+        String declared = columns.replace("text", "string")
+                .replace("int8", "integer")
+                .replace("float8", "number")
+                .replaceAll("(\\w+) (\\w+)", "{name: $1, logicalType: $2}");
+        table(name, columns, """
+                {apiVersion: v3.1.0, kind: DataContract, id: %s, version: 1.0.0, status: active,
+                 schema: [{name: rows, properties: [%s]}], customProperties: [%s]}""".formatted(name, declared, String.join(", ", properties)));
+    }
+
+    private void table(String name, String columns, String contract) throws SQLException {
+        contracts.add(ContractReader.read(name + ".odcs.yaml", contract.getBytes(StandardCharsets.UTF_8)));
+        sql(
+                "CREATE TABLE landfall.%1$s (%2$s, _file int, _row int8); INSERT INTO landfall.tables VALUES ('%1$s', '%1$s')"
+                        .formatted(name, columns));
+    }
+
+    private void store(String dataset, String sender, String rows) throws SQLException {
+        sql("""
+                INSERT INTO landfall.files VALUES (%1$s, '%2$s', '%1$s.csv', 'f%1$s', 1, 'sealed', 1, 0, now(), '2026-06-01', '1.0.0', now());
+                INSERT INTO landfall.parameters SELECT %1$s, 'landfall.sender', '%3$s' WHERE '%3$s' <> '';
+                INSERT INTO landfall.%2$s SELECT *, %1$s, row_number() OVER () FROM (%4$s) AS given""".formatted(++files, dataset, sender, rows));
+    }
+
+    private void sql(String text) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(text);
+        }
+    }
+}

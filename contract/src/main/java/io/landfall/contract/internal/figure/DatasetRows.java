@@ -1,0 +1,54 @@
+package io.landfall.contract.internal.figure;
+
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.message.Message;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The rows of a dataset that count, as one database has them. Terms are SQL; that of a column which the rows lack is NULL. */
+public interface DatasetRows {
+
+    /**
+     * A version that counts.
+     *
+     * @param key that of its {@code FileRef}
+     * @param sender as the contract calls it today; empty if it is unknown
+     */
+    record File(String key, String name, String sender, Instant sealedAt, Map<String, String> parameters) {}
+
+    TotalRules rules();
+
+    /** By their values of {@code _file}. */
+    Map<String, File> files();
+
+    /** Whether a person chose these among all files. */
+    boolean areChosen();
+
+    /** Why the rows give no true totals, if that is so. */
+    Optional<Message> lack();
+
+    /** To follow {@code FROM}. It has {@code _file} and {@code _row}. */
+    String table();
+
+    /** The local timestamp that dates a row. */
+    Optional<String> time();
+
+    /** A timestamp in microseconds. */
+    String micros(String time);
+
+    String text(String column);
+
+    /** A column of integers or decimals as a decimal. */
+    String exact(String column);
+
+    /** A column of numbers as a finite double. */
+    String floating(String column);
+
+    /** What SQL calls the type of doubles. */
+    String doubleType();
+
+    /** The result of a query as texts. NULL is the empty text. */
+    List<List<String>> select(String sql);
+}

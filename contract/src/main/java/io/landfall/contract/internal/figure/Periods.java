@@ -1,0 +1,82 @@
+package io.landfall.contract.internal.figure;
+
+import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.recording.RunDate;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.TotalRules;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Which days the cells of a dataset are about, so that datasets with periods of different lengths can be matched. */
+final class Periods {
+    private static final Pattern YEAR = Pattern.compile("(?<!\\d)20\\d\\d(?!\\d)");
+
+    private Periods() {}
+
+    /** The period of a day, for one of {@link ReportPlan#TIMES}. */
+    static Days of(LocalDate day, String group) {
+        return switch (group) {
+            case "_day" -> new Days(day, day);
+            case "_week" -> new Days(day.with(DayOfWeek.MONDAY), day.with(DayOfWeek.SUNDAY));
+            case "_month" -> months(day, 1);
+            case "_quarter" -> months(day, 3);
+            default -> months(day, 12);
+        };
+    }
+
+    private static Days months(LocalDate day, int length) {
+        LocalDate first = day.withDayOfMonth(1).minusMonths((day.getMonthValue() - 1) % length);
+        return new Days(first, first.plusMonths(length).minusDays(1));
+    }
+
+    /** A form is about its whole period. Rows without a date are about the year that their file's name has, or else about all days. */
+    static Days covered(Cell cell, TotalRules rules, int minMonths) {
+        int months = Math.max(minMonths, rules.form().map(FixedForm::months).orElse(0));
+        if (cell.day().isPresent()) {
+            return months == 0
+                    ? of(cell.day().get(), "_day")
+                    : months(cell.day().get(), months);
+        }
+        List<String> years = YEAR.matcher(cell.file().name())
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        return years.size() == 1 ? months(LocalDate.of(Integer.parseInt(years.get(0)), 1, 1), 12) : Days.ALL;
+    }
+
+    /** The whole months of some cells; undated ones count only if there are no others. */
+    static Days around(List<Cell> cells, TotalRules rules) {
+        boolean hasDays = cells.stream().anyMatch(cell -> cell.day().isPresent());
+        return cells.stream()
+                .filter(cell -> cell.day().isPresent() == hasDays)
+                .map(cell -> covered(cell, rules, 1))
+                .reduce((one, other) -> new Days(
+                        Collections.min(List.of(one.first(), other.first())),
+                        Collections.max(List.of(one.last(), other.last()))))
+                .orElse(Days.ALL);
+    }
+
+    static Days shared(Days one, Days other) {
+        return new Days(
+                Collections.max(List.of(one.first(), other.first())),
+                Collections.min(List.of(one.last(), other.last())));
+    }
+
+    static boolean overlap(Days one, Days other) {
+        return !one.first().isAfter(other.last()) && !other.first().isAfter(one.last());
+    }
+
+    /** As in reports, a file without dates has the day of its run, or else that on which it was processed. */
+    static LocalDate day(DatasetRows.File file, TotalRules rules) {
+        return Recording.of(rules.contract())
+                .flatMap(any -> RunDate.of(file.parameters()))
+                .orElse(file.sealedAt().atOffset(ZoneOffset.UTC).toLocalDate());
+    }
+}
