@@ -18,6 +18,7 @@
   <th scope="row"><div><input type="checkbox" name="run" value="${run.version().id()}" aria-label="${run.name()}"><a href="${run.address()}"><bdi>${run.name()}</bdi></a></div></th>
   <td class="judged">@template.campaign.verdict(texts, run.verdict().verdict())
     @if(!run.verdict().reasons().isEmpty())<small><bdi>${texts.said(run.verdict().labelled(readings.contract(), texts.language()).reasons())}</bdi></small>@endif
+    @if(run.shortness().isPresent())<small class="older">${texts.said(run.shortness().get())}</small>@endif
     @if(run.isOutdated())<small class="older">${texts.get(isWorking ? "campaign.working" : "campaign.outdated")}</small>@endif
     @if(run.isStuck() && !isWorking)<small><a href="${run.newestAddress()}">${texts.get("campaign.stuck")}</a></small>@endif
     @if(run.verdict().equals(RunVerdict.NO_LIMITS) && run.version().stored().rejected() > 0)

@@ -14,6 +14,7 @@
 @template.layout(texts = texts, person = person, title = run.name(), assets = List.of("campaign.css"), content = @`
   !{String home = "/datasets/" + run.file().dataset(); Readings readings = findings.readings();}
   @template.campaign.headline(texts, run.verdict().labelled(names.contract(), texts.language()))
+  @if(run.shortness().isPresent())<p class="message warning">${texts.said(run.shortness().get())}</p>@endif
   @if(run.isOutdated())
     <p class="message warning"><a href="${home}">${texts.get("campaign.outdated-run")}</a></p>
   @elseif(run.hasMoved())
@@ -23,11 +24,16 @@
     !{RunPages.Findings found = findings.value().get();}
     <h2>${texts.get("campaign.limits")}</h2>
     <div class="wide" tabindex="0" role="region" aria-label="${texts.get("campaign.limits")}"><table id="limits">
-      <thead><tr>@for(String title : List.of("channel", "limit", "verdict", "exceedances"))<th scope="col">${texts.get("campaign." + title)}</th>@endfor</tr></thead>
+      <thead><tr>@for(String title : List.of("channel", "limit", "verdict"))<th scope="col">${texts.get("campaign." + title)}</th>@endfor
+        @for(String title : List.of("exceedances", "worst", "worst-time", "measured", "longest-gap"))<th scope="col" class="number">${texts.get("campaign." + title)}</th>@endfor</tr></thead>
       <tbody>
         @for(RunLimits.Judged limit : found.limits())
           <tr><td>${limit.number()}. <bdi>${names.title(limit.column())}</bdi></td><td><bdi>${readings.demand(limit)}</bdi></td>
-            <td>@template.campaign.verdict(texts, limit.verdict())</td><td class="number">${texts.number(limit.exceedances())}</td></tr>
+            <td>@template.campaign.verdict(texts, limit.verdict())</td><td class="number">${texts.number(limit.exceedances())}</td>
+            <td class="number"><b>${limit.measured().worst().map(readings::value).orElse("–")}</b></td>
+            <td class="number">${limit.measured().at().map(readings::time).orElse("–")}</td>
+            <td class="number">${limit.measured().share().map(readings::percent).orElse("–")}</td>
+            <td class="number">${limit.measured().longestGap().map(readings::seconds).orElse("–")}</td></tr>
         @endfor
       </tbody>
     </table></div>

@@ -97,6 +97,33 @@ class CampaignTest {
     }
 
     @Test
+    void showsWhatWasMeasuredAndOpensRunsAndTablesThatLackIt() throws Exception {
+        List<String> added =
+                List.of("allowed_gap_s", "worst", "worst_row", "worst_s", "measured_share", "longest_gap_s");
+        added.forEach(column -> rig.sql("UPDATE landfall.rig_limits SET " + column + " = NULL WHERE _file = 2"));
+
+        assertThat(text(RUNS + "/" + low.id()))
+                .contains(
+                        "at most 6 pass 0 5 45,000 ms 100\u00a0% 0 s",
+                        "gaps of up to 8 s allowed pass 0 84.5 54,000 ms 79.9\u00a0% 7 s");
+        assertThat(text(RUNS + "/" + high.id())).contains("at most 6 fail 1 – – – –");
+
+        added.forEach(column -> rig.sql("ALTER TABLE landfall.rig_limits DROP COLUMN " + column));
+        assertThat(text(RUNS + "/" + low.id())).contains("at most 6 pass 0 – – – –");
+    }
+
+    @Test
+    void marksARunThatIsLessThanHalfAsLongAsUsual() throws Exception {
+        rig.countRows(300);
+        rig.add("half.csv", 5);
+        rig.countRows(299);
+        Version brief = rig.add("brief.csv", 5);
+
+        assertThat(text(RUNS)).containsOnlyOnce("Much shorter").contains("brief.csv pass Much shorter");
+        assertThat(text(RUNS + "/" + brief.id())).contains("299 rows, usually 600");
+    }
+
+    @Test
     void goesByEachKindOfTimeAlsoPastMidnight() throws Exception {
         Map<String, String> peaks = Map.of(
                 "t",
@@ -198,6 +225,7 @@ class CampaignTest {
             browser.screenshot("campaign-overlay");
             browser.click(".names a", ODD_NAME);
             browser.await("#exceedances", "48,100 ms");
+            browser.await("#limits", "79.9");
             browser.await("figcaption .limit", "limit 95 (hold)");
             assertThat(PageFit.problems(browser, "campaign-run")).isEmpty();
             browser.driver().get(address("/files"));

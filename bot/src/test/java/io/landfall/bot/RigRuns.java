@@ -56,8 +56,8 @@ final class RigRuns {
               1772409570000 + 100 * i, least(i * 20, 3000, (599 - i) * 30),
               CASE WHEN i IN (400, 401) THEN %2$s WHEN i = 5 THEN 'NaN' WHEN i = 20 THEN -1.5 ELSE 2 + sin(i / 5.0 / %2$s) END,
               CASE WHEN i %% 10 = 0 THEN 60 + i / 20.0 END, %1$s, i + 1 FROM generate_series(599, 0, -1) AS i;
-            INSERT INTO landfall.rig_limits VALUES (1, 'force', NULL, %3$s, 0, NULL, '%4$s', (%2$s > %3$s)::integer, %1$s),
-              (2, 'oil', NULL, 95, 3, 'hold', 'pass', 0, %1$s);
+            INSERT INTO landfall.rig_limits VALUES (1, 'force', NULL, %3$s, 0, NULL, '%4$s', (%2$s > %3$s)::integer, NULL, %2$s, 401, 40 + %2$s, 1, 0, %1$s),
+              (2, 'oil', NULL, 95, 3, 'hold', 'pass', 0, 8, 84.5, 491, 49 + %2$s, 0.79999, 7, %1$s);
             INSERT INTO landfall.rig_exceedances SELECT 1, 'force', 401, 402, 401, 40 + %2$s, 40.1 + %2$s, 40 + %2$s, %2$s, %1$s WHERE %2$s > %3$s""";
 
     private final NameNodeStub hdfs;
@@ -66,6 +66,7 @@ final class RigRuns {
     private int sets;
     private int files;
     private int limit;
+    private int rows = 600;
     private String contract = "";
 
     RigRuns(NameNodeStub hdfs, LoneBot lone) throws IOException {
@@ -105,6 +106,11 @@ final class RigRuns {
                 entry, ScriptedFiles.with(Version.of(entry, Version.Facts.ofSender("")), Decision.Status.ACCEPTED));
     }
 
+    /** What the ledger says of the next runs. */
+    void countRows(int count) {
+        rows = count;
+    }
+
     Version evaluateAgain(Version run, int peak) {
         LedgerEntry entry = seal(run.name(), peak);
         return commit(entry, run.with(Version.Stored.of(entry), run.facts()));
@@ -129,7 +135,7 @@ final class RigRuns {
                 file.generation());
         hdfs.write(Layout.sample(file), new TableSample(List.of(), List.of(), 0));
         lone.clock.pass(Duration.ofMinutes(1));
-        return TestHistory.entry(file, "", 600, lone.clock.instant())
+        return TestHistory.entry(file, "", rows, lone.clock.instant())
                 .contract("1.0.0", contract)
                 .companions(List.of(), Map.of("plan.specimen", "<S-" + peak + ">", "plan.stand", "B"))
                 .codedNotes(List.of(verdict.note()))

@@ -9,6 +9,7 @@ import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.job.ReportScope;
+import io.landfall.report.query.Extent;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +35,17 @@ class RunReportsTest {
     private static final Message FAIL = new RunVerdict(Verdict.FAIL, 2, Message.text("too much strain")).note();
     private static final Map<ResultTable, String> RESULTS = Map.of(
             ResultTable.LIMITS,
-            "VALUES (1, 'strain', NULL, 2, 0, NULL, 'fail', 2), (2, 'heat', 5, NULL, 1.5, NULL, 'not judged', 0)",
+            "VALUES (1, 'strain', NULL, 2, 0, NULL, 'fail', 2, NULL, 8 / 3, 3, 0, 0.9999, 0.25),"
+                    + " (2, 'heat', 5, NULL, 1.5, NULL, 'not judged', 0, 1, NULL, NULL, NULL, 0, 1.25)",
             ResultTable.EXCEEDANCES,
             "VALUES (1, 'strain', 2, 4, 3, -0.25, 0.25, 0, 8 / 3), (1, 'strain', 6, 6, 6, 0.75, 0.75, 0.75, 2.0001234567)",
             ResultTable.CHANGED_VALUES,
             "VALUES ('force', 2, -0.25, 99.5, 7)",
             ResultTable.WARNED_ROWS,
             "VALUES (2, 'grip', 'slips'), (3, 'grip', 'slips'), (6, 'grip', 'slips')");
+
+    private static final String OPEN =
+            "These files are still being checked, wait for an answer or could not be read, so this report lacks their verdicts: ";
 
     private final TestRuns runs;
 
@@ -94,8 +99,8 @@ class RunReportsTest {
                         "Verdict: fail",
                         "too much strain",
                         "Contents",
-                        "1|strain|at most 2|fail|2",
-                        "2|heat|at least 5, except for less than 1.5 s|not judged|–",
+                        "1|strain|at most 2|2.667|0.00|99.9|0.25|fail|2",
+                        "2|heat|at least 5, except for less than 1.5 s, gaps of up to 1 s allowed|–|–|0|1.25|not judged|–",
                         "strain|at most 2|-0.25|0.25|2.667|0.00",
                         "strain|at most 2|0.75|0.75|2.0001|0.75",
                         "strain||0.333|-0.50|2.667|0.00",
@@ -124,6 +129,8 @@ class RunReportsTest {
         runs.seal("r11.csv", "2026-02-04", PULL.replace("NULL", "99"), Map.of(), pass);
         Optional<LocalDate> day = Optional.of(LocalDate.of(2026, 2, 3));
 
+        runs.claim("r12.csv");
+
         Path report = runs.report(TestWarehouse.period("rig", day, day, "c-1"));
 
         assertThat(Path.of(report.toString().replace(".docx", ".json")))
@@ -133,6 +140,7 @@ class RunReportsTest {
                 .containsSubsequence(
                         "Period: 2026-02-03",
                         "Verdicts: fail – 1, pass – 1",
+                        OPEN + "r12.csv.",
                         "r9.csv|2026-02-03|-0.50|1.25|6",
                         "r9.csv|fail|too much strain",
                         "r10.csv|pass|all limits are met",
@@ -143,6 +151,32 @@ class RunReportsTest {
                         "Limit|strain|at most 2|r9.csv",
                         "Limit|strain|at most 3|r10.csv")
                 .anyMatch(line -> line.contains("than those in force: r9.csv."));
+    }
+
+    @Test
+    void showsRunsWithoutCoverageBesideOthersAndNamesShortAndUncheckedOnesFirst() throws Exception {
+        runs.declare(COLUMNS, "columns: {time: t}", LIMITS);
+        runs.seal("brief.csv", "2026-02-03", PULL + " LIMIT 1", Map.of());
+        runs.countRows(6);
+        runs.seal("new.csv", "2026-02-03", PULL, RESULTS, FAIL);
+        runs.omitCoverage();
+        runs.seal(
+                "old.csv",
+                "2026-02-03",
+                PULL,
+                Map.of(ResultTable.LIMITS, "VALUES (1, 'strain', NULL, 3, 0, NULL, 'pass', 0)"),
+                new RunVerdict(Verdict.PASS, 0, Message.NONE).note());
+        runs.claim("new.csv");
+        runs.claim("next.csv");
+
+        assertThat(DocumentTexts.docx(runs.report(
+                        new ReportScope.PeriodReport("rig", Extent.ALL, "c-1", Optional.of("recording-summary")))))
+                .containsSubsequence(
+                        OPEN + "next.csv. Much shorter than the other runs: brief.csv.",
+                        "Contents",
+                        "old.csv|pass|all limits are met",
+                        "new.csv|1|strain|at most 2|2.667|0.00|99.9|0.25|fail|2",
+                        "old.csv|1|strain|at most 3|–|–|–|–|pass|0");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.internal.verdict.ResultTable;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -30,6 +31,8 @@ final class TestRuns {
     private final Path folder;
     private final TestWarehouse warehouse;
     private String sha256 = "";
+    private boolean hasCoverage = true;
+    private int length = 1;
 
     TestRuns(Path folder) {
         this.folder = folder;
@@ -49,6 +52,24 @@ final class TestRuns {
         Files.write(stored, ContractReader.complete(file));
     }
 
+    /** The next runs have the tables of 1.2. */
+    void omitCoverage() {
+        hasCoverage = false;
+    }
+
+    /** What the ledger says of the next runs. */
+    void countRows(int count) {
+        length = count;
+    }
+
+    /** Marks a file as arrived. */
+    void claim(String name) throws IOException {
+        FileRef file = TestWarehouse.file(DATASET, name, 1);
+        Path claim = warehouse.root().resolve(Layout.claim(UnitRef.of(file)));
+        Files.createDirectories(claim.getParent());
+        Files.write(claim, Json.bytes(Map.of("files", List.of(Map.of("file", file)))));
+    }
+
     /** Takes a query for the rows, and one for each table. */
     FileRef seal(String name, String date, String rows, Map<ResultTable, String> tables, Message... notes) {
         return seal(name, Map.of("plan.date", date), rows, tables, notes);
@@ -61,13 +82,16 @@ final class TestRuns {
             Map<ResultTable, String> tables,
             Message... notes) {
         FileRef file = TestWarehouse.file(DATASET, name, 1);
-        List<Part> parts = new ArrayList<>(List.of(new Part(Part.Kind.CURATED, warehouse.part(file, 0, rows), 1, 0)));
+        List<Part> parts =
+                new ArrayList<>(List.of(new Part(Part.Kind.CURATED, warehouse.part(file, 0, rows), length, 0)));
         tables.forEach((table, query) -> {
             String path = file.key() + "." + table.tableName() + ".parquet";
             TestWarehouse.sql(
                     "CREATE TABLE t (%s); INSERT INTO t %s; COPY (SELECT *, '%s' AS _file_id, 1 AS _generation FROM t) TO '%s'"
                             .formatted(
-                                    table.columns(),
+                                    hasCoverage
+                                            ? table.columns()
+                                            : table.columns().replaceFirst(", allowed_gap_s.*", ""),
                                     query,
                                     file.fileId(),
                                     warehouse.root().resolve(path)));
@@ -76,7 +100,7 @@ final class TestRuns {
         warehouse.write(LedgerEntry.of(UnitRef.of(file), file)
                 .time(LedgerEntry.SEALED, Instant.parse("2026-09-01T00:00:00Z"))
                 .contract("1.0.0", sha256)
-                .ranges(List.of(new RangeResult(0, 0, 1, new RowCounts(1, 1, 0, 0), Map.of(), parts)))
+                .ranges(List.of(new RangeResult(0, 0, 1, new RowCounts(length, length, 0, 0), Map.of(), parts)))
                 .companions(List.of(), parameters)
                 .codedNotes(List.of(notes))
                 .build());

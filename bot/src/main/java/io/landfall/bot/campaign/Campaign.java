@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.OlderContracts;
 import io.landfall.contract.internal.verdict.RunVerdict;
+import io.landfall.contract.internal.verdict.UsualLength;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -85,6 +86,7 @@ final class Campaign {
                         || contracts.find(version.stored().contract()).isPresent());
         Map<String, Long> names =
                 all.versions().stream().collect(Collectors.groupingBy(Version::name, Collectors.counting()));
+        UsualLength usual = UsualLength.of(all.versions());
         List<Run> runs = new ArrayList<>();
         for (Version version : versions) {
             Sealed own = entryOf(version)
@@ -103,7 +105,8 @@ final class Campaign {
                             .filter(old -> isCurrent.test(version) && !isCurrent.test(old))
                             .flatMap(this::entryOf)
                             .map(Sealed::verdict),
-                    all.unreadPaths().contains(version.path())));
+                    all.unreadPaths().contains(version.path()),
+                    usual.remarkOn(version)));
         }
         return runs;
     }

@@ -7,6 +7,7 @@ import io.landfall.bot.totals.PublishedTable;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
+import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -49,8 +50,22 @@ public record Readings(DatasetContract contract, Field.Kind axis, Texts texts) {
     public String time(RunLimits.When when) {
         return when.x()
                 .map(this::clock)
-                .or(() -> when.seconds().map(seconds -> texts.get("campaign.time.s", value(seconds))))
+                .or(() -> when.seconds().map(this::seconds))
                 .orElseGet(() -> texts.get("campaign.row", when.row()));
+    }
+
+    /** A duration. */
+    public String seconds(double seconds) {
+        return texts.get("campaign.time.s", value(seconds));
+    }
+
+    /** A measured share. It is rounded down, so that a run with a gap never shows 100 %. */
+    public String percent(double share) {
+        return texts.number(BigDecimal.valueOf(share)
+                        .movePointRight(2)
+                        .setScale(1, RoundingMode.DOWN)
+                        .stripTrailingZeros())
+                + "\u00a0%";
     }
 
     private String clock(double x) {
@@ -82,6 +97,9 @@ public record Readings(DatasetContract contract, Field.Kind axis, Texts texts) {
         if (limit.seconds() > 0) {
             parts.add(texts.get("campaign.lasting", value(limit.seconds())));
         }
+        limit.allowedGap()
+                .ifPresent(gap -> parts.add(texts.said(Message.of("verdict.allowed-gap")
+                        .with("seconds", BigDecimal.valueOf(gap).stripTrailingZeros()))));
         return String.join(", ", parts);
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.bot.campaign;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param isOutdated whether other formulas, limits or rules made its rows than are in force
  * @param before its verdict under the earlier ones, if it was evaluated again since
  * @param isStuck whether the last attempt to read its file failed or asks
+ * @param shortness the remark, if it is much shorter than the other runs
  */
 public record Run(
         Version version,
@@ -22,7 +24,8 @@ public record Run(
         RunVerdict verdict,
         boolean isOutdated,
         Optional<RunVerdict> before,
-        boolean isStuck) {
+        boolean isStuck,
+        Optional<Message> shortness) {
 
     /** The generation that has its rows and its report. */
     public FileRef file() {

@@ -62,7 +62,7 @@ record Bands(List<Line> limits, List<Beyond> exceedances, List<Phase> phases, bo
 
     private static List<Line> lines(ShownRows run) throws SQLException {
         return new RunLimits(run)
-                .limits().stream()
+                .limitsWithoutClock().stream()
                         .flatMap(limit -> Stream.concat(limit.atLeast().stream(), limit.atMost().stream())
                                 .map(value -> new Line(limit.column(), value, limit.phase())))
                         .distinct()

@@ -9,6 +9,14 @@ import java.util.Optional;
 
 /** Reads the limits that one run was judged by, and its exceedances, as the SQL step has stored them. */
 public final class RunLimits {
+    /** The columns of coverage are read as JSON, since a table that only 1.2 has written lacks them. */
+    private static final String LIMITS = """
+            WITH _found AS (SELECT number, column_name, at_least, at_most, seconds, coalesce(phase, ''), verdict, exceedances, _new.*
+              FROM %s AS _limit, jsonb_to_record(to_jsonb(_limit))
+              AS _new(allowed_gap_s float8, worst float8, measured_share float8, longest_gap_s float8, worst_row bigint, worst_s float8)
+              WHERE %s)
+            SELECT *, ((%s)::jsonb ->> worst_row::text)::float8 FROM _found ORDER BY number""";
+
     private static final String EXCEEDANCES = """
             WITH _found AS (SELECT * FROM %s WHERE %s ORDER BY from_row, number LIMIT ?),
             _times AS MATERIALIZED (
@@ -40,7 +48,18 @@ public final class RunLimits {
             double seconds,
             String phase,
             Verdict verdict,
-            long exceedances) {}
+            long exceedances,
+            Optional<Double> allowedGap,
+            Measured measured) {}
+
+    /**
+     * What was measured of a limit; all is empty for a run that 1.2 has judged.
+     *
+     * @param share of its phase, from 0 to 1
+     * @param longestGap in seconds
+     */
+    public record Measured(
+            Optional<Double> worst, Optional<When> at, Optional<Double> share, Optional<Double> longestGap) {}
 
     /**
      * When something happened.
@@ -54,14 +73,23 @@ public final class RunLimits {
 
     /** In the order of the contract; none if the run has none in PostgreSQL. */
     public List<Judged> limits() throws SQLException {
+        return limits("SELECT jsonb_object_agg(_row, " + rows.time() + ") FROM " + rows.source()
+                + " AND _row IN (SELECT _found.worst_row FROM _found)");
+    }
+
+    /** The same for any number of runs, without the search for the rows of the worst values. */
+    List<Judged> limitsWithoutClock() throws SQLException {
+        return limits("NULL");
+    }
+
+    private List<Judged> limits(String clock) throws SQLException {
         Optional<String> table = table(ResultTable.LIMITS);
         if (table.isEmpty()) {
             return List.of();
         }
         return rows.queries()
                 .rows(
-                        "SELECT number, column_name, at_least, at_most, seconds, coalesce(phase, ''), verdict, exceedances FROM "
-                                + table.get() + " WHERE " + rows.files().condition() + " ORDER BY number",
+                        LIMITS.formatted(table.get(), rows.files().condition(), clock),
                         row -> new Judged(
                                 row.getLong(1),
                                 row.getString(2),
@@ -70,7 +98,13 @@ public final class RunLimits {
                                 row.getDouble(5),
                                 row.getString(6),
                                 Verdict.of(row.getString(7)).orElse(Verdict.NOT_JUDGED),
-                                row.getLong(8)));
+                                row.getLong(8),
+                                number(row, 9),
+                                new Measured(
+                                        number(row, 10),
+                                        Optional.of(when(row, 13)).filter(at -> at.row() > 0),
+                                        number(row, 11),
+                                        number(row, 12))));
     }
 
     /** The first ones. */

@@ -7,6 +7,7 @@ import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.answer.LastingAnswers.Lasting;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.history.OpenFiles;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.reading.Question;
@@ -15,7 +16,6 @@ import io.landfall.deployer.control.DatasetLookup;
 import io.landfall.deployer.control.FileLookup;
 import io.landfall.deployer.status.DatasetFiles;
 import io.landfall.deployer.status.Installation;
-import io.landfall.deployer.status.OpenFiles;
 import io.landfall.deployer.status.OpenQuestion;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
@@ -131,7 +131,7 @@ public final class AnswerCommand implements Callable<Integer> {
     private record Open(List<OpenQuestion> questions, List<OpenQuestion> doubts) {}
 
     private Open open(WebHdfs hdfs, String name, String fileId) throws IOException, InterruptedException {
-        Set<String> underway = OpenFiles.of(hdfs, name).stream()
+        Set<String> underway = OpenFiles.of(new WebHdfsFiles(hdfs), name).stream()
                 .map(OpenFiles.OpenFile::fileId)
                 .collect(Collectors.toSet());
         Predicate<String> meant = id -> id.startsWith(fileId) && !underway.contains(id);

@@ -137,7 +137,8 @@ final class EvaluationParser {
                     MessageExcerpt.quoted(phase.get()) + " is not one of the phases"
                             + NearestName.hint(phase.get(), known));
         }
-        return new Limit(name, least, most, number(place, "seconds").orElse(BigDecimal.ZERO), phase);
+        return new Limit(
+                name, least, most, number(place, "seconds").orElse(BigDecimal.ZERO), phase, number(place, "gap"));
     }
 
     private static boolean isNumber(Column column) {

@@ -123,6 +123,7 @@ public final class ApplySql implements AutoCloseable {
                 List.of(),
                 0,
                 0,
+                List.of(),
                 Map.of(),
                 tables,
                 CHECK_MEMORY,
@@ -169,12 +170,16 @@ public final class ApplySql implements AutoCloseable {
                     file.landed().ranges().stream().map(RecordRange::firstRow).toList(),
                     file.landed().ranges().stream().mapToLong(RecordRange::rows).sum(),
                     file.invalidRows(),
+                    file.members(),
                     file.landed().parameters(),
                     others(file.inputs(), in),
                     memory,
                     false,
                     Scope.of(file.contract(), file.inputs().lookedUp(store)),
                     Optional.empty());
+            if (file.hasLimits() && file.invalidRows() > 0) {
+                new InvalidCells(file, request).write(hdfs, folder);
+            }
             SqlAnswer answer = process.run(folder, request, isPreempted);
             Optional<Failure> failure = failure(answer, file.ref().dataset());
             return failure.isPresent()
@@ -235,6 +240,7 @@ public final class ApplySql implements AutoCloseable {
                     List.of(),
                     0,
                     0,
+                    List.of(),
                     rows.parameters(),
                     others(inputs, in),
                     memory,

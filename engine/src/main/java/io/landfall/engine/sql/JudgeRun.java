@@ -1,8 +1,6 @@
 package io.landfall.engine.sql;
 
-import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.Limit;
-import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.internal.verdict.Verdict;
@@ -18,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /** Judges the stored rows of a run by each limit. A limit passes only if nothing may hide an exceedance. */
 final class JudgeRun {
@@ -30,19 +28,23 @@ final class JudgeRun {
     private final SqlEngine engine;
     private final SqlRequest request;
     private final RejectedReadings rejected;
+    private final RunGaps gaps;
 
-    JudgeRun(SqlEngine engine, SqlRequest request, RejectedReadings rejected) {
+    JudgeRun(SqlEngine engine, SqlRequest request, RejectedReadings rejected) throws SQLException {
         this.engine = engine;
         this.request = request;
         this.rejected = rejected;
+        this.gaps = RunGaps.of(engine, ResultTables.STORED, rejected.withStoredRows(), request.members());
     }
 
     /** Fills the tables of verdict, limits and exceedances. The contract must have a limit. */
-    RunVerdict judge() throws SQLException {
+    RunVerdict judge(Set<String> storedColumns) throws SQLException {
         List<RunVerdict> limits = new ArrayList<>();
         for (Limit limit : request.sql().evaluation().limits()) {
             int number = limits.size() + 1;
-            RunVerdict found = judge(number, new LimitSql(limit, request.scope().phase()));
+            LimitSql sql = new LimitSql(limit, request.scope().phase());
+            LimitCoverage coverage = new LimitCoverage(engine, request.sql().evaluation(), gaps, sql, storedColumns);
+            RunVerdict found = judge(number, sql, coverage);
             limits.add(found);
             insert(
                     ResultTable.LIMITS,
@@ -53,7 +55,9 @@ final class JudgeRun {
                     Terms.number(limit.seconds()),
                     limit.phase().map(Terms::text).orElse("NULL"),
                     Terms.text(found.verdict().word()),
-                    Long.toString(found.exceedances()));
+                    Long.toString(found.exceedances()),
+                    limit.gap().map(Terms::number).orElse("NULL"),
+                    "* FROM (" + coverage.figures() + ")");
         }
         limits.sort(Comparator.comparing(RunVerdict::verdict));
         RunVerdict run = new RunVerdict(
@@ -64,11 +68,12 @@ final class JudgeRun {
         return run;
     }
 
-    private RunVerdict judge(int number, LimitSql sql) throws SQLException {
+    private RunVerdict judge(int number, LimitSql sql, LimitCoverage coverage) throws SQLException {
         Limit limit = sql.limit();
         Optional<Message> doubt = Optional.empty();
-        if (any(sql.applies() + " AND " + sql.side() + " <> 0")) {
-            engine.execute("CREATE OR REPLACE TABLE " + STRETCHES + " AS " + sql.stretches(ResultTables.STORED));
+        if (any("_applies AND " + sql.side() + " <> 0")) {
+            engine.execute(
+                    "CREATE OR REPLACE TABLE " + STRETCHES + " AS " + sql.stretches(LimitCoverage.ROWS, "_applies"));
             long exceedances = engine.number("SELECT count(*) FROM " + STRETCHES + " WHERE lasts");
             if (exceedances > 0) {
                 engine.execute(
@@ -81,53 +86,40 @@ final class JudgeRun {
                 doubt = Optional.of(Message.of("verdict.unknown-duration"));
             }
         }
-        return (doubt.isPresent() ? doubt : doubt(sql))
+        return (doubt.isPresent() ? doubt : doubt(sql, coverage))
                 .map(why -> new RunVerdict(Verdict.NOT_JUDGED, 0, about(limit, why)))
                 .orElse(new RunVerdict(Verdict.PASS, 0, Message.NONE));
     }
 
     /** Why a limit without exceedances does not pass. */
-    private Optional<Message> doubt(LimitSql sql) throws SQLException {
+    private Optional<Message> doubt(LimitSql sql, LimitCoverage coverage) throws SQLException {
+        String column = sql.limit().column();
         if (!any("true")) {
             return Optional.of(Message.of("verdict.no-rows"));
         }
         if (rejected.mayHideExceedance(sql)) {
             return Optional.of(Message.of("verdict.rejected-readings"));
         }
-        if (!any(sql.applies() + " AND " + sql.side() + " IS NOT NULL")) {
+        if (!any("_applies AND " + sql.reading() + " IS NOT NULL")) {
             return Optional.of(Message.of("verdict.no-readings"));
         }
-        return any(sql.applies() + " IS NULL AND " + sql.side() + " <> 0 AND " + isPhaseUnknown(sql))
-                ? Optional.of(Message.of("verdict.unknown-phase"))
-                : Optional.empty();
-    }
-
-    /** A term for whether a row without a phase may be in the limit's: all rows should have one, or a channel has had no reading yet. */
-    private String isPhaseUnknown(LimitSql sql) {
-        Evaluation evaluation = request.sql().evaluation();
-        List<Phases.Phase> phases = sql.limit()
-                .phase()
-                .flatMap(any -> sql.phaseColumn())
-                .flatMap(evaluation::phasesOf)
-                .map(Phases::list)
-                .orElse(List.of());
-        if (phases.stream().anyMatch(phase -> phase.when().isEmpty())) {
-            return "true";
+        if (any("_applies IS NULL AND " + sql.side() + " <> 0")) {
+            return Optional.of(Message.of("verdict.unknown-phase"));
         }
-        int own = phases.stream()
-                .map(phase -> Optional.of(phase.name()))
-                .toList()
-                .lastIndexOf(sql.limit().phase());
-        return phases.subList(0, own + 1).stream()
-                .flatMap(phase -> evaluation.columnsIn(phase.when().orElseThrow()).stream())
-                .distinct()
-                .map(column -> " OR coalesce(_row < (SELECT min(_row) FROM input WHERE " + Terms.name(column)
-                        + " IS NOT NULL), true)")
-                .collect(Collectors.joining("", "(false", ")"));
+        if (any("_applies IS NOT FALSE AND " + LimitSql.isPlaceholder(column) + " AND "
+                + sql.excess(Terms.reading(column)) + " > 0")) {
+            return Optional.of(Message.of("verdict.placeholder"));
+        }
+        if (!request.scope().isRecording()) {
+            return Optional.empty(); // the rows of a table have no rate
+        }
+        return !gaps.hasTime() && any("_applies AND " + sql.reading() + " IS NULL")
+                ? Optional.of(Message.of("verdict.untimed"))
+                : coverage.doubt();
     }
 
     private boolean any(String condition) throws SQLException {
-        return engine.number("SELECT count(*) FROM " + ResultTables.STORED + " WHERE " + condition) > 0;
+        return engine.number("SELECT count(*) FROM " + LimitCoverage.ROWS + " WHERE " + condition) > 0;
     }
 
     private Message worstPeak(Limit limit) throws SQLException {
@@ -184,6 +176,6 @@ final class JudgeRun {
     }
 
     private void insert(ResultTable table, String... values) throws SQLException {
-        engine.execute("INSERT INTO " + ResultTables.inEngine(table) + " VALUES (" + String.join(", ", values) + ")");
+        engine.execute("INSERT INTO " + ResultTables.inEngine(table) + " SELECT " + String.join(", ", values));
     }
 }

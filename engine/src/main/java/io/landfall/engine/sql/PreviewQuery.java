@@ -226,7 +226,8 @@ final class PreviewQuery {
     }
 
     private List<Exceedance> exceedances(LimitSql limit) throws SQLException {
-        String query = "SELECT from_s, to_s, coalesce(peak_s, from_s), peak FROM (" + limit.exceedances("_shown")
+        String rows = RunGaps.of(engine, "_shown", "_shown", List.of()).inPieces(limit.limit());
+        String query = "SELECT from_s, to_s, coalesce(peak_s, from_s), peak FROM (" + limit.exceedances(rows)
                 + ") WHERE from_s IS NOT NULL ORDER BY from_row LIMIT " + MAX_SPANS;
         return engine.texts(query).stream()
                 .map(row -> new Exceedance(number(row, 0), number(row, 1), number(row, 2), number(row, 3)))

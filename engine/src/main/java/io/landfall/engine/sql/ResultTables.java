@@ -69,7 +69,9 @@ final class ResultTables {
         if (!evaluation.limits().isEmpty()) {
             create(ResultTable.VERDICT, ResultTable.LIMITS, ResultTable.EXCEEDANCES);
             RejectedReadings rejected = RejectedReadings.read(engine, folder, request, result);
-            notes.add(new JudgeRun(engine, request, rejected).judge().note());
+            notes.add(new JudgeRun(engine, request, rejected)
+                    .judge(engine.columns(result).keySet())
+                    .note());
         }
         if (changes) {
             create(ResultTable.CHANGED_VALUES);
@@ -95,11 +97,20 @@ final class ResultTables {
         }
     }
 
-    private void readStored(List<Stored> stored) throws SQLException {
-        Set<String> columns = new LinkedHashSet<>(List.of("_row"));
+    /** The columns of limits, phases and time, and what they are computed from. */
+    static Set<String> judgedColumns(SqlRequest request) {
+        Evaluation evaluation = request.sql().evaluation();
+        Set<String> columns = new LinkedHashSet<>();
         evaluation.limits().forEach(limit -> columns.add(limit.column()));
         request.scope().phase().ifPresent(columns::add);
         request.scope().time().map(SecondsSql::columns).ifPresent(columns::addAll);
+        List.copyOf(columns).forEach(column -> columns.addAll(evaluation.withInputs(column)));
+        return columns;
+    }
+
+    private void readStored(List<Stored> stored) throws SQLException {
+        Set<String> columns = new LinkedHashSet<>(List.of("_row"));
+        columns.addAll(judgedColumns(request));
         List<String> parts = new ArrayList<>();
         for (Stored part : stored) {
             parts.add(select(part, columns));

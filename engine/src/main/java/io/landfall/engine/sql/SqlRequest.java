@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param firstRows number of the first row of each of its ranges
  * @param rows how many rows it has, good or bad
  * @param invalidRows how many of them were rejected before the SQL
+ * @param members number of the first row of each file of a zip, from the second on
  * @param parameters values of its companions, by {@code <companion>.<key>}
  * @param others rows of the other datasets that it reads, by dataset
  * @param memory bytes that the engine may take
@@ -33,6 +34,7 @@ record SqlRequest(
         List<Long> firstRows,
         long rows,
         long invalidRows,
+        List<Long> members,
         Map<String, String> parameters,
         Map<String, Others> others,
         long memory,

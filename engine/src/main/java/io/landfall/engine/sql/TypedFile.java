@@ -8,8 +8,10 @@ import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.manifest.SqlInputs;
 import io.landfall.engine.storage.FileResult;
+import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A file whose typed rows are stored, and that SQL has to go over.
@@ -36,6 +38,16 @@ public record TypedFile(
         return result.ranges().stream()
                 .mapToLong(range -> range.rows().quarantined())
                 .sum();
+    }
+
+    /** See {@link SqlRequest#members}. */
+    List<Long> members() {
+        List<RecordRange> ranges = landed.ranges();
+        return IntStream.range(1, ranges.size())
+                .filter(index ->
+                        ranges.get(index).entry() != ranges.get(index - 1).entry())
+                .mapToObj(index -> ranges.get(index).firstRow())
+                .toList();
     }
 
     SqlInputs inputs() {

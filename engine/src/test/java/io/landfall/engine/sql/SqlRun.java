@@ -57,6 +57,7 @@ final class SqlRun {
                         List.of(1L),
                         rows,
                         0,
+                        List.of(),
                         parameters,
                         others,
                         1L << 30,

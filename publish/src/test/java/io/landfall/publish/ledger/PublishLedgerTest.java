@@ -93,6 +93,24 @@ class PublishLedgerTest extends PublishedRowsFixture {
     }
 
     @Test
+    void addsCoverageToATableOfLimitsAndStillTakesRunsWithoutIt() throws Exception {
+        for (String name : List.of("a.csv", "b.csv", "c.csv")) {
+            FileRef run = file(name, 1);
+            String limits =
+                    "SELECT 'pass' AS verdict, " + (name.equals("b.csv") ? "0.5e0 AS measured_share, " : "") + of(run);
+            seal(
+                    run,
+                    rows(run, "1 AS n"),
+                    part(Part.Kind.TABLE, Layout.table(UnitRef.of(run), DAY, 1, "limits"), limits));
+            round();
+        }
+        assertThat(
+                        read(
+                                "SELECT name, verdict, measured_share FROM landfall.wells_north_limits JOIN landfall.files USING (_file) ORDER BY 1"))
+                .containsExactly("a.csv|pass|null", "b.csv|pass|0.5", "c.csv|pass|null");
+    }
+
+    @Test
     void publishesColumnsThatAreCalledAsThoseOfItsOwnQueries() throws Exception {
         FileRef may = file("may.csv", 1);
         seal(may, rows(may, "7 AS number, 'x' AS file_id, 3 AS generation, 'n' AS name, 'k' AS key"));

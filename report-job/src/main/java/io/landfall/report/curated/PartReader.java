@@ -46,7 +46,7 @@ public final class PartReader {
         this.root = root;
     }
 
-    /** The rows that a file has in a table; none if it lacks the table. */
+    /** The rows that a file has in a table; none if it lacks the table. Columns of later releases are empty. */
     public List<Row> rows(ResultTable table, LedgerEntry entry) {
         Optional<Part> part = table.part(entry);
         if (part.isEmpty()) {
@@ -79,7 +79,7 @@ public final class PartReader {
     }
 
     private static @Nullable Object value(Group row, StructField field) {
-        if (row.getFieldRepetitionCount(field.name()) == 0) {
+        if (!row.getType().containsField(field.name()) || row.getFieldRepetitionCount(field.name()) == 0) {
             return null;
         }
         if (field.dataType().equals(DataTypes.LongType)) {

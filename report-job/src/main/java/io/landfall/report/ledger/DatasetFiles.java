@@ -7,6 +7,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.CountedFiles;
 import io.landfall.contract.internal.total.OlderContracts;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.internal.verdict.UsualLength;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import java.time.Instant;
@@ -27,13 +28,17 @@ import java.util.stream.Collectors;
  * @param all those with rows by their names, and then the others
  * @param displaced versions that were delivered, and of which later ones have left no row
  * @param comparesKeys whether the contract's {@code sameKey} is still to be applied, since no history says which rows have ended
+ * @param usualLength of all runs of a recording, also if only one is read
+ * @param underway the names of the runs that have arrived, and are not in that change yet
  */
 public record DatasetFiles(
         List<SourceFile> all,
         List<Version> displaced,
         CountedFiles counted,
         OlderContracts contracts,
-        boolean comparesKeys) {
+        boolean comparesKeys,
+        UsualLength usualLength,
+        List<String> underway) {
 
     /** Of made-up entries, which all count. */
     public static DatasetFiles of(DatasetContract contract, List<LedgerEntry> sealed) {
@@ -54,7 +59,9 @@ public record DatasetFiles(
                 List.of(),
                 CountedFiles.of(state),
                 contracts,
-                true);
+                true,
+                UsualLength.UNKNOWN,
+                List.of());
     }
 
     /** Takes the entries by the ids of their versions. */

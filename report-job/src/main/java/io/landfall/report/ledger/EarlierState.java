@@ -108,7 +108,9 @@ public final class EarlierState {
                 then.displaced(),
                 then.counted(),
                 then.contracts(),
-                then.comparesKeys());
+                then.comparesKeys(),
+                then.usualLength(),
+                List.of());
     }
 
     private boolean canRead(Version version) {

@@ -5,11 +5,14 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.OpenFiles;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.CountedFiles;
 import io.landfall.contract.internal.total.OlderContracts;
+import io.landfall.contract.internal.verdict.UsualLength;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
@@ -82,6 +85,8 @@ public final class FollowedDataset {
 
     /** All files. */
     public DatasetFiles all(DatasetContract contract) throws IOException {
+        // Before the history, so that a run which is sealed meanwhile is in one of them.
+        List<OpenFiles.OpenFile> open = Recording.of(contract).isPresent() ? OpenFiles.of(files, dataset) : List.of();
         return read(now -> {
             DatasetState state = now.state();
             List<Version> versions = state.versions().stream()
@@ -95,8 +100,27 @@ public final class FollowedDataset {
                     .filter(version -> version.status() == Decision.Status.ACCEPTED && !isRead(version, contract))
                     .toList();
             return new DatasetFiles(
-                    List.copyOf(all), displaced, CountedFiles.of(state), contracts, state.number() == 0);
+                    List.copyOf(all),
+                    displaced,
+                    CountedFiles.of(state),
+                    contracts,
+                    state.number() == 0,
+                    usualLength(contract, state),
+                    underway(open, state));
         });
+    }
+
+    private static UsualLength usualLength(DatasetContract contract, DatasetState state) {
+        return Recording.of(contract).isPresent() ? UsualLength.of(state.counting()) : UsualLength.UNKNOWN;
+    }
+
+    private static List<String> underway(List<OpenFiles.OpenFile> open, DatasetState state) {
+        return open.stream()
+                .filter(file -> state.place(file.fileId())
+                        .filter(place -> place.file().generation() >= file.generation())
+                        .isEmpty())
+                .map(OpenFiles.OpenFile::name)
+                .toList();
     }
 
     /** Without a series, reports list the rows that lose by {@code sameKey}, also if these are all rows of a file. */
@@ -145,8 +169,14 @@ public final class FollowedDataset {
             boolean isWhole = contract.series().isEmpty();
             List<SourceFile> read =
                     DatasetFiles.withRows(contract, isWhole ? new DatasetState() : state, own, now.entries(own));
-            return Optional.of(
-                    new DatasetFiles(read, List.of(), CountedFiles.of(state, own, List.of()), contracts, isWhole));
+            return Optional.of(new DatasetFiles(
+                    read,
+                    List.of(),
+                    CountedFiles.of(state, own, List.of()),
+                    contracts,
+                    isWhole,
+                    usualLength(contract, state),
+                    List.of()));
         });
     }
 

@@ -2,12 +2,19 @@ package io.landfall.report.query;
 
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** A limit as tables and charts write it, without its channel. */
-record LimitWords(Optional<Double> atLeast, Optional<Double> atMost, double seconds, Optional<String> phase) {
+record LimitWords(
+        Optional<Double> atLeast,
+        Optional<Double> atMost,
+        double seconds,
+        Optional<String> phase,
+        Optional<Double> gap) {
 
     Message whole() {
         List<Message> parts = new ArrayList<>();
@@ -17,21 +24,32 @@ record LimitWords(Optional<Double> atLeast, Optional<Double> atMost, double seco
         if (seconds > 0) {
             parts.add(Message.of("formula.limit-for").with("seconds", plain(seconds)));
         }
+        gap.ifPresent(longest -> parts.add(Message.of("verdict.allowed-gap").with("seconds", plain(longest))));
         return Message.of("common.list").with("items", parts);
     }
 
     Message lower() {
-        return new LimitWords(atLeast, Optional.empty(), seconds, phase).whole();
+        return new LimitWords(atLeast, Optional.empty(), seconds, phase, Optional.empty()).whole();
     }
 
     Message upper() {
-        return new LimitWords(Optional.empty(), atMost, seconds, phase).whole();
+        return new LimitWords(Optional.empty(), atMost, seconds, phase, Optional.empty()).whole();
     }
 
     /** How far a value is beyond the bounds; not positive within them. */
     double excess(double value) {
         return Math.max(
                 value - atMost.orElse(Double.POSITIVE_INFINITY), atLeast.orElse(Double.NEGATIVE_INFINITY) - value);
+    }
+
+    /** The usual decimals of a value, or more: 2.5003 must not read as its limit of 2.5, nor 2.4996 as beyond 2.4997. */
+    int digitsOf(double value, int usual) {
+        BigDecimal exact = plain(value);
+        return IntStream.rangeClosed(usual, exact.scale())
+                .filter(digits ->
+                        (excess(exact.setScale(digits, RoundingMode.HALF_UP).doubleValue()) > 0) == (excess(value) > 0))
+                .findFirst()
+                .orElse(usual);
     }
 
     static BigDecimal plain(double number) {

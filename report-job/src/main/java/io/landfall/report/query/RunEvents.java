@@ -1,14 +1,10 @@
 package io.landfall.report.query;
 
-import static org.apache.spark.sql.functions.col;
-
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.message.Message;
-import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.query.RunResults.Found;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,8 +20,6 @@ import java.util.stream.Stream;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
-import org.apache.spark.sql.types.StructType;
-import org.jspecify.annotations.Nullable;
 
 /** Exceedances, changed values and warnings with the times of their rows, which one Spark job finds for all three. */
 final class RunEvents {
@@ -37,9 +31,8 @@ final class RunEvents {
 
     private final ReportSource source;
     private final RunResults results;
-    private final Dataset<Row> rows;
     private final Map<String, LimitWords> limits = new HashMap<>();
-    private final Map<String, Object> times = new HashMap<>();
+    private final RowTimes times;
     private final List<Found> exceedances;
     private final List<Found> changes;
     private final List<Stretch> warnings;
@@ -54,7 +47,6 @@ final class RunEvents {
     RunEvents(ReportSource source, RunResults results, Dataset<Row> rows) {
         this.source = source;
         this.results = results;
-        this.rows = rows;
         results.of(ResultTable.LIMITS).forEach(limit -> limits.put(limit.group("number"), RunResults.words(limit)));
         List<Found> worstFirst = results.of(ResultTable.EXCEEDANCES).stream()
                 .sorted(Comparator.comparingDouble(
@@ -66,12 +58,13 @@ final class RunEvents {
         this.warnings = listed(
                 stretches(inOrder(results.of(ResultTable.WARNED_ROWS), ROW)),
                 stretch -> stretch.first().group("rule"));
-        readTimes();
+        this.times = new RowTimes(source, rows, listedRows());
     }
 
     private LimitWords limit(Found exceedance) {
         return limits.getOrDefault(
-                exceedance.group("number"), new LimitWords(Optional.empty(), Optional.empty(), 0, Optional.empty()));
+                exceedance.group("number"),
+                new LimitWords(Optional.empty(), Optional.empty(), 0, Optional.empty(), Optional.empty()));
     }
 
     private static List<Found> inOrder(List<Found> all, String row) {
@@ -112,26 +105,13 @@ final class RunEvents {
         return stretches;
     }
 
-    private void readTimes() {
+    private Set<Long> listedRows() {
         Set<Long> wanted = new HashSet<>();
         exceedances.forEach(found ->
                 Stream.of("from_row", "to_row", "peak_row").map(found::integer).forEach(wanted::add));
         changes.forEach(found -> wanted.add(found.integer(ROW)));
         warnings.forEach(stretch -> wanted.addAll(List.of(stretch.first().integer(ROW), stretch.lastRow())));
-        if (!wanted.isEmpty() && hasTimes()) {
-            rows.select(CuratedRows.FILE_ID, "_row", ReportRows.TIME)
-                    .filter(col("_row").isInCollection(wanted))
-                    .collectAsList()
-                    .forEach(row -> times.put(row.get(0) + "/" + row.get(1), row.get(2)));
-        }
-    }
-
-    private boolean hasTimes() {
-        return source.form().file().columns().containsKey(ReportRows.TIME);
-    }
-
-    private @Nullable Object time(Found found, long row) {
-        return times.get(found.run().id() + "/" + row);
+        return wanted;
     }
 
     Dataset<Row> exceedances() {
@@ -156,28 +136,19 @@ final class RunEvents {
                                 found.integer("number"),
                                 results.channel(found),
                                 limit(found).whole().in(source.language()),
-                                time(found, found.integer("from_row")),
-                                time(found, found.integer("to_row")),
+                                times.of(found, found.integer("from_row")),
+                                times.of(found, found.integer("to_row")),
                                 found.number("peak").orElse(null),
-                                time(found, found.integer("peak_row")),
-                                digitsBeyondLimit(found, digits.getOrDefault(found.group("number"), 0)),
+                                times.of(found, found.integer("peak_row")),
+                                limit(found)
+                                        .digitsOf(
+                                                found.number("peak").orElse(0.0),
+                                                digits.getOrDefault(found.group("number"), 0)),
                                 remark)));
     }
 
-    /** A peak of 2.5003 must not read as its limit of 2.5. */
-    private int digitsBeyondLimit(Found found, int usual) {
-        BigDecimal peak = LimitWords.plain(found.number("peak").orElse(0.0));
-        return IntStream.rangeClosed(usual, peak.scale())
-                .filter(digits -> limit(found)
-                                .excess(peak.setScale(digits, RoundingMode.HALF_UP)
-                                        .doubleValue())
-                        > 0)
-                .findFirst()
-                .orElse(usual);
-    }
-
     /** All decimals of a measured value, and four to six significant digits of a computed one. */
-    private static int digits(Found found, String column) {
+    static int digits(Found found, String column) {
         BigDecimal value = LimitWords.plain(found.number(column).orElse(0.0))
                 .round(new MathContext(14))
                 .stripTrailingZeros();
@@ -201,7 +172,7 @@ final class RunEvents {
                                 found.run().label(),
                                 results.channel(found),
                                 found.integer(ROW),
-                                time(found, found.integer(ROW)),
+                                times.of(found, found.integer(ROW)),
                                 found.number("old_value").orElse(null),
                                 found.number("new_value").orElse(null),
                                 digits.get(found.group("column_name")),
@@ -220,8 +191,8 @@ final class RunEvents {
                                 stretch.first().run().label(),
                                 stretch.first().integer(ROW),
                                 stretch.size(),
-                                time(stretch.first(), stretch.first().integer(ROW)),
-                                time(stretch.first(), stretch.lastRow()),
+                                times.of(stretch.first(), stretch.first().integer(ROW)),
+                                times.of(stretch.first(), stretch.lastRow()),
                                 stretch.first().text("rule"),
                                 stretch.first().text("message"),
                                 remark)));
@@ -243,14 +214,7 @@ final class RunEvents {
                         .in(source.language());
     }
 
-    /** {@code TIME} in the columns stands for the type of the rows' times. */
     private Dataset<Row> table(String columns, Stream<Row> values) {
-        String time =
-                hasTimes() ? rows.schema().apply(ReportRows.TIME).dataType().sql() : "TIMESTAMP_NTZ";
-        return rows.sparkSession()
-                .createDataFrame(
-                        values.toList(),
-                        StructType.fromDDL(
-                                "_file_id STRING, file STRING, " + columns.replace("TIME", time) + ", remark STRING"));
+        return times.table("_file_id STRING, file STRING, " + columns + ", remark STRING", values.toList());
     }
 }

@@ -5,19 +5,24 @@ import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.report.curated.PartReader;
 import io.landfall.report.ledger.SourceFile;
+import java.math.RoundingMode;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 
 /** The stored results of the runs of a report, each table read once, and the rows of {@code run_limits}. */
 final class RunResults {
-    static final String LIMIT_COLUMNS = "_file_id STRING, file STRING, limit_no BIGINT, channel_no INT, channel STRING,"
-            + " at_least DOUBLE, at_most DOUBLE, least_label STRING, most_label STRING, phase STRING, demand STRING,"
-            + " verdict STRING, shown STRING, exceedances BIGINT";
+    private static final String LIMIT_COLUMNS =
+            "_file_id STRING, file STRING, limit_no BIGINT, channel_no INT, channel STRING,"
+                    + " at_least DOUBLE, at_most DOUBLE, least_label STRING, most_label STRING, phase STRING, demand STRING,"
+                    + " verdict STRING, shown STRING, exceedances BIGINT, worst DOUBLE, worst_at TIME, worst_digits INT,"
+                    + " measured_share DOUBLE, longest_gap_s DOUBLE, column_name STRING";
 
     private final ReportSource source;
     private final List<SourceFile> runs;
@@ -69,16 +74,26 @@ final class RunResults {
         return new Labels(source).of(found.text("column_name"), found.run()).whole();
     }
 
-    List<Row> limits() {
+    Dataset<Row> limits(Dataset<Row> rows) {
+        RowTimes times = new RowTimes(
+                source,
+                rows,
+                of(ResultTable.LIMITS).stream()
+                        .map(limit -> limit.integer("worst_row"))
+                        .collect(Collectors.toSet()));
         List<String> channels = source.channels().stream().map(Column::name).toList();
-        return of(ResultTable.LIMITS).stream()
-                .map(limit -> limit(limit, channels.indexOf(limit.text("column_name"))))
-                .toList();
+        return times.table(
+                LIMIT_COLUMNS,
+                of(ResultTable.LIMITS).stream()
+                        .map(limit -> limit(limit, channels.indexOf(limit.text("column_name")), times))
+                        .toList());
     }
 
-    private Row limit(Found limit, int channel) {
+    private Row limit(Found limit, int channel, RowTimes times) {
         LimitWords words = words(limit);
         Verdict verdict = Verdict.of(limit.text("verdict")).orElse(Verdict.NOT_JUDGED);
+        Optional<Double> worst = limit.number("worst");
+        int digits = RunEvents.digits(limit, "worst");
         return RowFactory.create(
                 limit.run().id(),
                 limit.run().label(),
@@ -93,7 +108,21 @@ final class RunResults {
                 words.whole().in(source.language()),
                 verdict.word(),
                 verdict.inWords().in(source.language()),
-                verdict == Verdict.NOT_JUDGED ? null : limit.integer("exceedances"));
+                verdict == Verdict.NOT_JUDGED ? null : limit.integer("exceedances"),
+                worst.orElse(null),
+                times.of(limit, limit.integer("worst_row")),
+                // A pass may be beyond its bound by binary fractions alone.
+                worst.filter(value -> verdict != Verdict.PASS || words.excess(value) <= 0)
+                        .map(value -> words.digitsOf(value, digits))
+                        .orElse(digits),
+                // Rounded down, so that a run with a gap never shows 100 %.
+                limit.number("measured_share")
+                        .map(share -> LimitWords.plain(share)
+                                .setScale(3, RoundingMode.DOWN)
+                                .doubleValue())
+                        .orElse(null),
+                limit.number("longest_gap_s").orElse(null),
+                limit.text("column_name"));
     }
 
     static LimitWords words(Found limit) {
@@ -101,6 +130,7 @@ final class RunResults {
                 limit.number("at_least"),
                 limit.number("at_most"),
                 limit.number("seconds").orElse(0.0),
-                Optional.of(limit.text("phase")).filter(name -> !name.isEmpty()));
+                Optional.of(limit.text("phase")).filter(name -> !name.isEmpty()),
+                limit.number("allowed_gap_s"));
     }
 }

@@ -143,7 +143,8 @@ record RunSteps(ReportSource source) {
                 limit.atLeast().map(BigDecimal::doubleValue),
                 limit.atMost().map(BigDecimal::doubleValue),
                 limit.seconds().doubleValue(),
-                limit.phase());
+                limit.phase(),
+                limit.gap().map(BigDecimal::doubleValue));
         return new Step(Kind.LIMIT, limit.column(), words.whole());
     }
 

@@ -1,6 +1,7 @@
 package io.landfall.report.query;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.internal.verdict.Verdict;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 
@@ -22,7 +24,7 @@ import org.apache.spark.sql.RowFactory;
 record RunSummary(ReportSource source, List<SourceFile> runs) {
     static final String COLUMNS =
             "language STRING, clock STRING, time_unit STRING, duration_unit STRING, runs INT, files STRING,"
-                    + " first_day DATE, last_day DATE, verdicts STRING, outdated STRING, dateless STRING, left_out STRING";
+                    + " first_day DATE, last_day DATE, verdicts STRING, outdated STRING, dateless STRING, left_out STRING, doubts STRING";
     static final String VERDICT_COLUMNS =
             "_file_id STRING, run_no INT, file STRING, day DATE, verdict STRING, shown STRING, reasons STRING";
     static final String NOTE_COLUMNS = "_file_id STRING, file STRING, note STRING";
@@ -54,7 +56,41 @@ record RunSummary(ReportSource source, List<SourceFile> runs) {
                 names(run -> !days.isEmpty() && source.runDate(run.entry()).isEmpty())
                         .map(files -> text(Message.of("run-report.dateless").with("files", files)))
                         .orElse(""),
-                leftOut());
+                leftOut(),
+                doubts());
+    }
+
+    /** What the verdicts on the first page do not show. The date of a run that is not read yet is unknown, so each period names it. */
+    private String doubts() {
+        List<String> open = Stream.of(
+                        source.files().underway().stream(),
+                        source.files().all().stream()
+                                .filter(file -> file.status() == FileStatus.WAITS)
+                                .map(SourceFile::name),
+                        source.entries().stream()
+                                .filter(file -> file.status() == FileStatus.FAILED)
+                                .map(SourceFile::name))
+                .flatMap(names -> names)
+                .filter(source.extent().chooses())
+                .distinct()
+                .sorted()
+                .toList();
+        List<Message> doubts = new ArrayList<>();
+        if (!open.isEmpty()) {
+            doubts.add(Message.of("run-report.open").with("files", Phrases.first(open, MAX_FILES)));
+        }
+        if (runs.size() == 1) {
+            shortness(runs.get(0)).ifPresent(doubts::add);
+        } else {
+            names(run -> shortness(run).isPresent())
+                    .ifPresent(
+                            files -> doubts.add(Message.of("run-report.short").with("files", files)));
+        }
+        return doubts.stream().map(this::text).collect(Collectors.joining(" "));
+    }
+
+    private Optional<Message> shortness(SourceFile run) {
+        return run.version().flatMap(source.files().usualLength()::remarkOn);
     }
 
     private Optional<Message> names(Predicate<SourceFile> isMeant) {

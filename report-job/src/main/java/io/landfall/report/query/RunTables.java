@@ -71,7 +71,7 @@ final class RunTables {
             case "run_notes" -> table(RunSummary.NOTE_COLUMNS, new RunSummary(source, runs()).notes());
             case "run_rows" -> Optional.of(inOrder());
             case "run_steps" -> table(RunSteps.COLUMNS, new RunSteps(source).rows(runs()));
-            case "run_limits" -> table(RunResults.LIMIT_COLUMNS, results().limits());
+            case "run_limits" -> Optional.of(results().limits(rows.get().current()));
             case "run_exceedances" -> Optional.of(events().exceedances());
             case "run_changes" -> Optional.of(events().changes());
             case "run_warnings" -> Optional.of(events().warnings());

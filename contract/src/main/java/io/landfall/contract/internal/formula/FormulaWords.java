@@ -48,6 +48,7 @@ public final class FormulaWords {
             parts.add(Message.of("formula.limit-for")
                     .with("seconds", limit.seconds().toPlainString()));
         }
+        limit.gap().ifPresent(gap -> parts.add(Message.of("verdict.allowed-gap").with("seconds", gap)));
         return Message.of("formula.limit").with("column", title).with("parts", parts);
     }
 }

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.NearestName;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.history.OpenFiles;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.NameSpellings;
-import io.landfall.deployer.status.OpenFiles;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.IOException;
@@ -116,7 +116,7 @@ public final class FileLookup {
                     entry.file().fileId(),
                     new Trace("", sealed, Optional.of(entry.file().name())));
         }
-        for (OpenFiles.OpenFile file : OpenFiles.of(hdfs, dataset)) {
+        for (OpenFiles.OpenFile file : OpenFiles.of(new WebHdfsFiles(hdfs), dataset)) {
             known.putIfAbsent(file.fileId(), new Trace("", Instant.EPOCH, Optional.of(file.name())));
         }
         return known;

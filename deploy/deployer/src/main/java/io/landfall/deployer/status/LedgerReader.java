@@ -2,6 +2,7 @@ package io.landfall.deployer.status;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.history.OpenFiles;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -41,7 +42,7 @@ public final class LedgerReader {
             dataset.entries().forEach(entry -> keep(newest, dataset.status(entry)));
         }
         for (String dataset : datasets(Layout.QUEUE)) {
-            for (OpenFiles.OpenFile file : OpenFiles.of(hdfs, dataset)) {
+            for (OpenFiles.OpenFile file : OpenFiles.of(new WebHdfsFiles(hdfs), dataset)) {
                 keep(
                         newest,
                         new FileStatus(

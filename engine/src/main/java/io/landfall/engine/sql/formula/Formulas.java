@@ -59,13 +59,18 @@ public final class Formulas {
 
     /** A query for all rows and columns of a view, with spikes mended, and formulas and phases computed. */
     public String derived(String view) throws SQLException {
+        return derived(view, "_derived");
+    }
+
+    /** The same for a further view, with another prefix for the tables that it makes. */
+    public String derived(String view, String prefix) throws SQLException {
         List<String> names = evaluation.derived().stream()
                 .sorted(Comparator.comparing(name -> !isPreviewOf(name)))
                 .toList();
         if (names.isEmpty()) {
             return "SELECT * FROM " + view;
         }
-        Columns columns = new Columns(this, new Stages(database, view, "_derived"), evaluation);
+        Columns columns = new Columns(this, new Stages(database, view, prefix), evaluation);
         Map<String, Term> terms = new LinkedHashMap<>();
         names.forEach(name -> terms.put(name, columns.get(name)));
         columns.compute();

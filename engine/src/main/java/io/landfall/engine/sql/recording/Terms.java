@@ -39,7 +39,7 @@ public final class Terms {
     }
 
     /** Whether at least so many seconds lie between two times: from 1.1 to 4.1 are 3, and not 2.9999999999999996. */
-    static String lasts(String from, String to, Number seconds) {
+    public static String lasts(String from, String to, Number seconds) {
         return "NOT (" + isAbove(number(seconds), to + " - " + from, "greatest(abs(" + from + "), abs(" + to + "))")
                 + ")";
     }

@@ -145,7 +145,7 @@ class RecordingStepsTest {
         }
 
         String rows =
-                "(SELECT * REPLACE (nullif(x, 0) * 0.1 * 0.1 AS x), if(_row % 23 = 0, 'off', 'it''s on') AS p FROM "
+                "(SELECT * REPLACE (nullif(x, 0) * 0.1 * 0.1 AS x), if(_row % 23 = 0, 'off', 'it''s on') AS p, 0 AS _piece FROM "
                         + timed(column(each(",", row -> readings[row]), "DOUBLE"), start) + ")";
         Limit limit = new Limit(
                 "x",

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.OpenFiles;
 import io.landfall.contract.settings.Setting;
-import io.landfall.deployer.status.OpenFiles;
 import io.landfall.system.LocalCluster;
 import io.landfall.system.SharedSystem;
 import io.landfall.system.demo.SeriesModel.Kind;
@@ -158,7 +158,8 @@ class RandomHistoriesIT {
         private void command(String... words) throws Exception {
             await(
                     "an empty queue",
-                    () -> OpenFiles.of(cluster.system().webHdfs(), dataset).isEmpty());
+                    () -> OpenFiles.of(new WebHdfsFiles(cluster.system().webHdfs()), dataset)
+                            .isEmpty());
             succeed(cluster, words);
         }
 

@@ -1,10 +1,10 @@
-package io.landfall.deployer.status;
+package io.landfall.contract.internal.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,15 +27,14 @@ public final class OpenFiles {
     public record OpenFile(String fileId, int generation, String name, boolean landed) {}
 
     /** The files of a dataset that are on their way. */
-    public static List<OpenFile> of(WebHdfs hdfs, String dataset) throws IOException, InterruptedException {
+    public static List<OpenFile> of(LedgerFiles hdfs, String dataset) throws IOException {
         List<OpenFile> files = new ArrayList<>();
         for (String folder : List.of(Layout.queue(dataset), Layout.queueOfMany(dataset))) {
-            Set<String> names = new HashSet<>();
-            hdfs.list(folder).forEach(entry -> names.add(entry.name()));
+            Set<String> names = new HashSet<>(hdfs.names(folder));
             for (String name : names) {
                 String id = name.replace(CLAIM, "");
                 if (name.endsWith(CLAIM) && UnitRef.isId(id)) {
-                    Optional<String> claim = hdfs.find(folder + "/" + name); // sealed meanwhile if it is gone
+                    Optional<byte[]> claim = hdfs.read(folder + "/" + name); // sealed meanwhile if it is gone
                     if (claim.isPresent()) {
                         add(claim.get(), names.contains(id + POINTER), files);
                     }
@@ -45,7 +44,7 @@ public final class OpenFiles {
         return files;
     }
 
-    private static void add(String claim, boolean landed, List<OpenFile> files) throws IOException {
+    private static void add(byte[] claim, boolean landed, List<OpenFile> files) throws IOException {
         for (JsonNode claimed : Json.mapper().readTree(claim).path("files")) {
             JsonNode file = claimed.path("file");
             files.add(new OpenFile(
