@@ -45,6 +45,8 @@
         <div>${readings.value(found.max())} <small>${readings.time(found.maxAt())}</small></div>
         <div>${readings.value(found.min())} <small>${readings.time(found.minAt())}</small></div>
       </td>
+    @elseif(each instanceof Extremes.Calculated figure)
+      @template.figures.value(texts, figure.value())
     @else
       <td class="extremes" data-pending="${each == Extremes.Lacking.LATER || each == Extremes.Lacking.AWAITED ? "true" : null}"><small>${texts.get("campaign.lacking." + each)}</small></td>
     @endif

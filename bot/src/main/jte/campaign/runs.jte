@@ -4,6 +4,7 @@
 @import io.landfall.bot.campaign.Run
 @import io.landfall.bot.campaign.RunChoice
 @import io.landfall.bot.campaign.RunList
+@import io.landfall.bot.figure.SeenFigures
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.picture.ChartOptions
 @import io.landfall.bot.report.Reports
@@ -17,6 +18,7 @@
 @param Texts texts
 @param Person person
 @param RunList list
+@param SeenFigures figures
 @param Published<Map<String, List<Extremes>>> extremes
 @param Map<FileRef, Reports.Made> reports
 @param Set<String> working
@@ -54,6 +56,7 @@
         <p class="message" data-pending="${extremes.isAwaited() ? "true" : null}">${extremes.problem()}</p>
       @endif
     </form>
+    @for(var problem : figures.problems())<p class="message"><bdi>${texts.said(problem)}</bdi></p>@endfor
     <form id="ticked" data-send="${home}/summary" data-then="/reports">
       <p class="actions">
         <button type="button" id="overlay" data-address="${home}/overlay" data-max="${ChartOptions.MAX_PICKED}" data-refusal="${texts.get("campaign.tick-some", ChartOptions.MAX_PICKED)}">${texts.get("campaign.overlay")}</button>
@@ -67,6 +70,7 @@
             <th scope="col">${texts.get("report")}</th>
             @if(!parameters.isEmpty())<th scope="col">${texts.get("campaign.parameters")}</th>@endif
             @if(extremes.value().isPresent())
+              @for(String title : figures.titles())<th scope="col" class="number"><bdi>${title}</bdi></th>@endfor
               @for(String channel : list.channels())<th scope="col" class="extremes"><bdi>${readings.title(channel)}</bdi><small>${texts.get("campaign.max-min")}</small></th>@endfor
             @endif
           </tr></thead>

@@ -48,6 +48,7 @@
     <a href="${home}/history">${texts.get("changes.title")}</a>
   </p>
   @template.home.decisions(texts = texts, all = List.of(needs), isKnown = shown.isPresent())
+  @if(hasTotals && !contract.overview().summaries().figures().isEmpty())<section id="figures" data-load="${home}/figures"></section>@endif
   @if(hasTotals && shown.isPresent() && !shown.get().grid().periods().isEmpty())
     @if(!shown.get().totals().summed().lines().isEmpty())@template.formLines(texts = texts, table = shown.get())@endif
     @template.totals(texts = texts, table = shown.get())

@@ -14,7 +14,7 @@
 @param boolean hasNewSettings
 !{String home = "/datasets/" + view.contract().dataset(); String title = view.saved().map(FormVersion::title).orElse(texts.get("forms.build"));}
 !{FormSchedule schedule = view.schedule(); ScheduleFields times = ScheduleFields.of(schedule.cron());}
-@template.layout(texts = texts, person = person, title = title, assets = List.of("builder.js", "editor.css", "forms.css"), content = @`
+@template.layout(texts = texts, person = person, title = title, assets = List.of("builder.js", "editor.css", "formulas.css", "forms.css"), content = @`
   @template.dataset.tabs(texts = texts, dataset = view.contract().dataset(), title = view.contract().title(), current = "reports", isBelow = true)
   <h1><bdi>${title}</bdi></h1>
   @if(hasNewSettings)@template.dataset.saved(texts = texts, dataset = view.contract().dataset(), then = "?resume", later = "?resume")@endif
@@ -24,7 +24,7 @@
       @if(view.plan().isPresent() && view.saved().filter(FormVersion::hasOwnTemplate).isPresent())
         <p class="message">${texts.get("forms.own-template")}</p>
       @endif
-      <div class="fields box" id="plan">
+      <div class="fields box" id="plan" data-vocabulary="${view.vocabulary()}" data-suggestions="${texts.get("formulas.suggestions")}">
         <label class="whole">${texts.get("forms.period")}<select name="period">@template.editor.options(view.choices("period", List.of(ReportPeriod.Kind.values())), schedule.period().kind().name())</select></label>
         <label data-if="period=DAYS">${texts.get("forms.from")}<input type="date" name="from" value="${schedule.period().from().map(LocalDate::toString).orElse("")}"></label>
         <label data-if="period=DAYS">${texts.get("forms.to")}<input type="date" name="to" value="${schedule.period().to().map(LocalDate::toString).orElse("")}"></label>
@@ -41,8 +41,20 @@
           @endfor
           @for(int i = 0; i < ReportPlan.MAX_FIGURES; i++)
             <label class="whole">${texts.get("forms.figure")} ${i + 1}<select name="figure">@template.editor.options(view.figures(i), view.figure(i))</select></label>
+            !{var typed = view.typed(i).orElse(new ReportPlan.Formula("", ""));}
+            <div class="whole typed">
+              <div class="formula"><label>${texts.get("formulas.field.formula")}<textarea name="formula" rows="1" maxlength="2000" spellcheck="false" placeholder="${texts.get("formulas.example.figure")}">${typed.text()}</textarea></label></div>
+              <label>${texts.get("forms.heading")}<input type="text" name="heading" maxlength="150" value="${typed.title()}"></label>
+            </div>
           @endfor
           <a class="whole" id="add-column" href="${home}/formulas?report=${view.saved().map(FormVersion::form).orElse("")}">${texts.get("forms.add-column")}</a>
+          !{var sorting = view.plan().get().sorting().orElse(new ReportPlan.Sorting(-1, false, false));}
+          <label class="whole">${texts.get("forms.sort")}<select name="sort">
+            <option value="">${texts.get("forms.sort.usual")}</option>
+            @for(int i = 0; i < ReportPlan.MAX_FIGURES; i++)<option value="${i + 1}" selected="${i == sorting.figure()}">${texts.get("forms.sort.by", i + 1)}</option>@endfor
+          </select></label>
+          <label data-if="sort=.">${texts.get("forms.order")}<select name="order">@template.editor.options(view.choices("order", List.of("falling", "rising")), sorting.ascending() ? "rising" : "falling")</select></label>
+          <p class="switches" data-if="sort=."><label><input type="checkbox" name="rank" checked="${sorting.ranks()}">${texts.get("forms.rank")}</label></p>
           <label>${texts.get("forms.chart")}<select name="chart">@template.editor.options(view.choices("chart", List.of(ReportPlan.Chart.values())), view.plan().get().chart().name())</select></label>
           <label>${texts.get("forms.language")}<select name="language">@template.editor.options(view.choices("language", Texts.LANGUAGES), view.plan().get().language())</select></label>
           <label class="whole">${texts.get("forms.title")}<input type="text" name="title" maxlength="150" value="${view.plan().get().title()}"></label>

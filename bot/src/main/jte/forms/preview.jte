@@ -1,5 +1,5 @@
 @import io.landfall.bot.form.PreviewView
-@import io.landfall.bot.picture.PlanPreview
+@import io.landfall.bot.form.PlanPreview
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.form.saved.ReportPeriod
 @import io.landfall.contract.form.saved.ReportPlan
@@ -17,14 +17,14 @@
   <p class="empty">${texts.get("forms.no-rows")}</p>
 @else
   !{PreviewView view = shown.get(); List<PreviewView.Point> points = view.points(); double zero = view.zero();}
+  @for(var subtitle : view.plan().subtitles(view.contract()))<p><bdi>${view.texts().said(subtitle)}</bdi></p>@endfor
   @if(view.plan().filter().isPresent())
-    <p><bdi>${view.texts().said(view.plan().filter().get().inWords(view.contract()))}</bdi></p>
-    <datalist id="filter-values">@for(String value : view.preview().values())<option value="${value}"></option>@endfor</datalist>
+    <datalist id="filter-values">@for(String value : view.choices())<option value="${value}"></option>@endfor</datalist>
     @if(view.length() == 0)<p class="empty">${texts.get("forms.none-chosen")}</p>@endif
   @endif
   @if(!points.isEmpty())
     <figure aria-hidden="true">
-      <figcaption><bdi>${view.figures().get(0)}</bdi></figcaption>
+      <figcaption><bdi>${view.figures().get(view.plan().leadingFigure())}</bdi></figcaption>
       <svg viewBox="0 0 ${points.size()} 100" preserveAspectRatio="none">
         @for(int i = 0; i < points.size(); i++)
           !{double y = points.get(i).y(); int before = Math.max(0, i - 1);}
@@ -42,7 +42,7 @@
     </figure>
   @endif
   @for(var warning : view.preview().warnings())<p class="message warning"><bdi>${texts.said(warning)}</bdi></p>@endfor
-  @if(view.preview().isTooLong())
+  @if(view.length() > PlanPreview.MAX_LINES)
     <p class="message">${texts.get("forms.too-long", PlanPreview.MAX_LINES)}</p>
   @elseif(view.length() > PreviewView.MAX_SHOWN)
     <p class="hint">${texts.get("forms.first", PreviewView.MAX_SHOWN, view.length())}</p>

@@ -16,7 +16,7 @@
       </div>
       @if(hasPreview)
         <section class="trial picture" aria-busy="false">
-          <h3>${texts.get("formulas.preview")} <small>${texts.get("formulas.calculating")}</small></h3>
+          <h3>${texts.get(kind.equals("figure") ? "formulas.preview.figure" : "formulas.preview")} <small>${texts.get("formulas.calculating")}</small></h3>
           <p class="hint" role="status" data-incomplete="${texts.get("formulas.incomplete")}"></p>
           <div class="outcome"></div>
         </section>

@@ -4,6 +4,7 @@
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.Attribute
 @import io.landfall.contract.internal.recording.Units
+@import io.landfall.contract.json.Json
 @import java.util.List
 @param Texts texts
 @param ShownItems items
@@ -56,3 +57,11 @@
     @template.formulas.help(texts, vocabulary)
   `)
 @endfor
+@template.formulas.dialog(texts = texts, name = "figure", kind = "figure", hasPreview = true, content = @`
+  !{Vocabulary own = Vocabulary.ofFigures(items.contract(), items.others(), texts);}
+  <div class="fields" data-vocabulary="${Json.text(own)}">
+    <div class="whole">@template.formulas.field(texts, "figure", true)</div>
+    @template.formulas.formula(texts, "formula", items.isRecording() ? "run" : "figure")
+  </div>
+  @template.formulas.help(texts, own, "formulas.syntax.figure")
+`)

@@ -17,6 +17,7 @@
       @template.formulas.section(texts, items, kind, kind.equals(ItemKind.PHASES) && isUsed ? List.of() : List.of(kind.word()))
     @endif
   @endfor
+  @template.formulas.section(texts, items, ItemKind.FIGURE, List.of("figure"))
   @if(items.isRecording())@template.formulas.section(texts, items, ItemKind.CHANNELS, List.of())@endif
   @template.formulas.section(texts, items, ItemKind.TIME, List.of())
   @template.formulas.formulaForms(texts, items, vocabulary)

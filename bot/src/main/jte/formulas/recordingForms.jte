@@ -54,8 +54,9 @@
         @for(String phase : items.phaseNames())<option value="${phase}">${phase}</option>@endfor
       </select></label>
     @endif
+    @template.formulas.field(texts, "gap", false)
   </div>
-  <p class="hint">${texts.get("formulas.hint.limit")}</p>
+  <p class="hint">${texts.get("formulas.hint.limit")} ${texts.get("formulas.hint.gap")}</p>
 `)
 @template.formulas.dialog(texts = texts, name = "bounds", kind = "bounds", hasPreview = true, content = @`
   <p class="message warning">${texts.get("formulas.about.bounds")}</p>

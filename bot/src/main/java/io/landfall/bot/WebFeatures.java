@@ -12,6 +12,7 @@ import io.landfall.bot.cell.CellPages;
 import io.landfall.bot.contracts.DatasetPages;
 import io.landfall.bot.contracts.MessagePages;
 import io.landfall.bot.deletion.DeletionPage;
+import io.landfall.bot.figure.FigurePages;
 import io.landfall.bot.file.page.FilePages;
 import io.landfall.bot.file.page.SamplePages;
 import io.landfall.bot.form.BuilderPages;
@@ -102,7 +103,8 @@ final class WebFeatures {
                         () -> parts.userName,
                         parts.clock),
                 new DatasetPages(parts.database, parts.datasets, parts.paused, parts.hdfs, parts.webCommands, overview),
-                new FormulaPages(parts.datasets, parts.hdfs, parts.webCommands),
+                new FormulaPages(parts.datasets, parts.hdfs, parts.settings.rows(), parts.remarks, parts.webCommands),
+                new FigurePages(parts.datasets, parts.settings.rows(), parts.remarks),
                 new MessagePages(parts.hdfs, parts.settings.kafka(), parts.webCommands),
                 new PicturePages(parts.settings.rows(), parts.remarks, parts.datasets),
                 new RunPages(

@@ -7,6 +7,7 @@ import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.text.SecretCode;
 import java.net.URI;
@@ -77,6 +78,18 @@ class CampaignTest {
     private String text(String path) throws Exception {
         Eventually.holds(() -> !get(path).contains("reading …"));
         return get(path).replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void listsTheNamedFiguresOfEachRunWithoutEvaluatingItAgain() throws Exception {
+        rig.declare("Rig", "t", 6, "kN", new NamedFigure("Range", "MAX([Force]) - MIN([Force])"));
+        assertThat(text(RUNS))
+                .contains("Range", "stand B 6.5 5 ", "stand B 9.5 8 ")
+                .doesNotContain("older formulas");
+
+        rig.declare("Rig", "t", 6, "kN", new NamedFigure("Start", "MAX([Speed]; \"run-up\")"));
+        assertThat(text(RUNS)).contains("stand B 2,980 5 ");
+        assertThat(text("/datasets/rig/figures")).contains("*.csv Start 2,980");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.recording.Units;
@@ -99,6 +100,25 @@ final class FormulasInTheBrowserTest {
 
         browser.await(".columns", "= 2 * ABS([<b>Force [N]]]) * [lever]");
         assertThat(Edit.typeOf(inForce.contract().columns().get(3))).isEqualTo("decimal(18,3)");
+    }
+
+    @Test
+    void asksWhichReadingOfACommaIsMeantAndSavesAFigure() throws Exception {
+        open("en", "/formulas");
+        click("[data-ready] #add-formula");
+        field("title").sendKeys("Level", Keys.TAB, Keys.TAB, "LOG([force]*2,5)", Keys.ENTER);
+        browser.await(".mistake button", "LOG([force]*2, 5)");
+        assertThat(PageFit.problems(browser, "formulas-readings")).isEmpty();
+        browser.await(".mistake button", "LOG([force]*2.5)").click();
+        apply("#formula li");
+        click("#add-figure");
+        field("figure").sendKeys("Peak", Keys.TAB, "max", Keys.TAB, "level", Keys.TAB, ")");
+        apply("#figure li");
+        click("#save");
+
+        browser.await(".columns", "= LOG([force]*2.5)");
+        assertThat(inForce.contract().overview().summaries().figures())
+                .containsExactly(new NamedFigure("Peak", "MAX([Level])"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.landfall.bot;
 
 import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
@@ -9,6 +10,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.internal.verdict.Verdict;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -86,8 +88,13 @@ final class RigRuns {
     }
 
     /** Puts a contract in force, with a limit and a unit of the force. */
-    void declare(String title, String time, int atMost, String unit) throws IOException {
+    void declare(String title, String time, int atMost, String unit, NamedFigure... figures) throws IOException {
         String yaml = CONTRACT.formatted(title, time, atMost, unit);
+        if (figures.length > 0) {
+            yaml = yaml.replace(
+                    "{property: landfall.limits",
+                    "{property: landfall.figures, value: " + Json.text(figures) + "}, {property: landfall.limits");
+        }
         limit = atMost;
         contract = ContractReader.read("rig" + ContractReader.SUFFIX, yaml.getBytes(StandardCharsets.UTF_8))
                 .sha256();

@@ -61,17 +61,19 @@ final class FormTrial {
     Findings run() throws IOException {
         Path folder = Files.createTempDirectory("landfall-check-");
         try {
-            return run(new org.apache.hadoop.fs.Path(folder.toUri()));
+            return run(new org.apache.hadoop.fs.Path(folder.toUri()), List.of());
         } finally {
             FileUtil.fullyDelete(folder.toFile());
         }
     }
 
-    /** Writes the made-up rows below a folder that all of Spark's workers can read. */
-    Findings run(org.apache.hadoop.fs.Path root) throws IOException {
+    /** Writes the made-up rows below a folder that all of Spark's workers can read. Figures may name the others, which have no rows there. */
+    Findings run(org.apache.hadoop.fs.Path root, List<DatasetContract> others) throws IOException {
         List<LedgerEntry> sample = List.of(SampleFile.write(spark, root, contract, assumed.values()));
         FormQueries queries = new FormQueries(spark, root, source(sample, language));
         FormQueries withoutRows = new FormQueries(spark, root, source(List.of(), language));
+        queries.useDatasets(others);
+        withoutRows.useDatasets(others);
         List<String> mistakes = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         List<String> risks = new ArrayList<>();
@@ -81,7 +83,7 @@ final class FormTrial {
                 queries.run(query);
             } catch (ReportRefusedException e) {
                 if (assumed.learnFrom(e)) {
-                    return run(root);
+                    return run(root, others);
                 }
                 boolean isDoubtful = QueryFailure.dependsOnValues(e)
                         && (!assumed.values().isEmpty() || succeeds(withoutRows, query));

@@ -16,10 +16,12 @@ import io.landfall.contract.form.saved.FormVersion.Step;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.report.FormTrial.Findings;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.Contracts;
+import io.landfall.report.job.ContractsInForce;
 import io.landfall.report.job.OpenForm;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.plan.PlanForm;
@@ -217,7 +219,8 @@ final class SaveForms implements FormCommands {
         TimeLimit time = new TimeLimit(spark.session(), TIMEOUT);
         try (time) {
             FormFolder form = open.read();
-            return new FormTrial(spark.session(), form, contract, OpenForm.binding(form, contract), "en").run(rows);
+            return new FormTrial(spark.session(), form, contract, OpenForm.binding(form, contract), "en")
+                    .run(rows, new ContractsInForce(new ContractStore(new HadoopFiles(files(), root))).all());
         } catch (InvalidFormException | ReportRefusedException e) {
             return new Findings(List.of(String.valueOf(e.getMessage())), List.of(), List.of(), false);
         } catch (Exception e) { // Spark also throws undeclared checked exceptions

@@ -217,6 +217,27 @@ class OneTotalTest {
     }
 
     @Test
+    void aPlanOfAnEarlierReleaseGetsTodaysQueries() throws IOException {
+        store("sums: [quantity]", "");
+        ReportPlan plan = Json.read("""
+                {"title": "Stock", "language": "en", "groups": ["_sender"], "chart": "NONE",
+                 "figures": [{"aggregate": "SUM", "column": "quantity"}], "filter": {"column": "item", "excludes": true, "values": ["pcs"]}}
+                """, ReportPlan.class);
+        FormArchive built = new PlanForm(plan, new ContractFolder(folder).of("stock")).archive();
+        save(
+                plan,
+                new FormArchive(Map.of(
+                        "form.yaml",
+                        built.file("form.yaml").orElseThrow(),
+                        "template.docx",
+                        built.file("template.docx").orElseThrow(),
+                        "unit_totals.sql",
+                        utf8("SELECT * FROM grouped"))));
+
+        assertThat(document("mine")).containsSequence("North|180", "South|20", "All together|200");
+    }
+
+    @Test
     void aFormWithItsOwnSumsStillGetsTheWarning() throws IOException {
         store("sums: [quantity], per: {quantity: [item]}", "");
         TestWarehouse.form(folder.resolve("forms/own"), "title: A", "SELECT remark AS number FROM mixed_units");

@@ -15,6 +15,10 @@ import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.form.saved.ReportPlan.Aggregate;
 import io.landfall.contract.form.saved.ReportPlan.Figure;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.store.ContractSet;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.Extent;
@@ -25,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,10 +74,14 @@ class SaveFormsTest {
     }
 
     private Request uploading(Map<String, byte[]> files) throws IOException {
-        Path path = sales.warehouse().root().resolve(FormStore.uploadPath(UPLOAD));
-        Files.createDirectories(path.getParent());
-        Files.write(path, new FormArchive(files).zip());
+        write(FormStore.uploadPath(UPLOAD), new FormArchive(files).zip());
         return FORM.with(Argument.UPLOAD, UPLOAD);
+    }
+
+    private void write(String name, byte[] content) throws IOException {
+        Path path = sales.warehouse().root().resolve(name);
+        Files.createDirectories(path.getParent());
+        Files.write(path, content);
     }
 
     private static byte[] template(String text, String... linkedPictures) throws IOException {
@@ -154,6 +163,44 @@ class SaveFormsTest {
 
         assertThat(report("mine"))
                 .containsSequence("Arctic|1,100.10|2,500.00|3,600.10", "All together|1,100.10|2,500.00|3,600.10");
+    }
+
+    @Test
+    void ranksByAFormulaBesideTheTotalOfAnotherDataset() throws IOException {
+        write(Layout.contract("goals", "sha"), """
+                {apiVersion: v3.1.0, kind: DataContract, id: goals, version: 1.0.0, status: active,
+                 schema: [{name: rows, properties: [{name: office, logicalType: string}, {name: goal, logicalType: integer}]}]}
+                """.getBytes(StandardCharsets.UTF_8));
+        write(
+                Layout.contractSet(1),
+                Json.bytes(new ContractSet(
+                        1, Instant.EPOCH, "test", List.of(), Map.of("goals", "sha"), Optional.empty())));
+        FileRef file = TestWarehouse.file("goals", "2026.csv", 1);
+        String part =
+                sales.warehouse().part(file, 0, "FROM (VALUES ('North', 70::int8), ('South', 20)) t(office, goal)");
+        sales.warehouse().seal(file, new RowCounts(2, 2, 0, 0), Map.of(), part);
+
+        execute(FORM.with(
+                Argument.PLAN,
+                Json.text(new ReportPlan(
+                        "Ranking",
+                        "en",
+                        List.of("_sender"),
+                        List.of(
+                                Figure.of("{{Size}}", "IF(COUNT() > 2, \"large\", \"small\")"),
+                                Figure.of("Per row", "ROUND(SUM([amount]) / COUNT(), 2)"),
+                                Figure.of("Goal", "SUM([goals]![goal])")),
+                        ReportPlan.Chart.COLUMNS,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(new ReportPlan.Sorting(1, true, true))))));
+
+        assertThat(report("mine"))
+                .containsSequence(
+                        "Sender|{ {Size}}|Per row|Goal",
+                        "1. South|small|453.75|20.00",
+                        "2. North|large|1,200.03|70.00",
+                        "All together|large|901.52|90.00");
     }
 
     private static Request across(ReportPlan.Filter filter) {

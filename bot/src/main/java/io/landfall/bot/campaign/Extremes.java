@@ -1,11 +1,15 @@
 package io.landfall.bot.campaign;
 
 import io.landfall.bot.picture.RunLimits;
+import io.landfall.contract.internal.figure.Value;
 
-/** The highest and lowest reading of a channel in a run, or why they are not shown. */
+/** The highest and lowest reading of a channel in a run, a named figure of the run, or why they are not shown. */
 public sealed interface Extremes {
     /** Of equal readings, the first one counts. */
     record Found(double max, RunLimits.When maxAt, double min, RunLimits.When minAt) implements Extremes {}
+
+    /** The value of a named figure. */
+    record Calculated(Value value) implements Extremes {}
 
     /** Each has a text {@code campaign.lacking.<name>}. */
     enum Lacking implements Extremes {

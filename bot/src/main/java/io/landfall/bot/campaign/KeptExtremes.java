@@ -3,10 +3,15 @@ package io.landfall.bot.campaign;
 import io.landfall.bot.picture.RunLimits;
 import io.landfall.bot.picture.ShownRows;
 import io.landfall.bot.totals.Field;
+import io.landfall.bot.totals.PublishedFigures;
 import io.landfall.bot.totals.PublishedFiles;
+import io.landfall.bot.totals.Queries;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.figure.Value;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.OlderContracts;
 import io.landfall.contract.layout.FileRef;
 import java.sql.Array;
@@ -21,8 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-/** Finds extremes in PostgreSQL, and keeps them until a run's rows change. A request reads only for a short time; the page asks again. */
+/** Finds extremes and named figures in PostgreSQL, and keeps them until a run's rows change. A request reads only for a short time; the page asks again. */
 final class KeptExtremes {
     private static final Duration TIME_PER_REQUEST = Duration.ofSeconds(1);
     private static final long MAX_ROWS = 3_000_000;
@@ -35,28 +41,38 @@ final class KeptExtremes {
     private final OlderContracts contracts;
     private final Map<Key, Extremes> kept = new ConcurrentHashMap<>();
 
+    private final Map<FiguresKey, List<Value>> keptFigures = new ConcurrentHashMap<>();
+
     KeptExtremes(OlderContracts contracts) {
         this.contracts = contracts;
     }
 
     private record Key(FileRef file, String version, Optional<TimeBase> time, String channel) {}
 
-    /** For the id of each run, those of the channels in their order. */
-    Map<String, List<Extremes>> of(ShownRows all, List<Run> runs, List<String> channels) throws SQLException {
-        if (kept.size() > MAX_KEPT) {
+    /** The {@code basis} has all else that the values depend on. */
+    private record FiguresKey(FileRef file, String version, List<String> basis) {}
+
+    /** For the id of each run, the figures and then the extremes of the channels, in their order. */
+    Map<String, List<Extremes>> of(ShownRows all, List<Run> runs, List<Figure> figures, List<String> channels)
+            throws SQLException {
+        if (kept.size() + keptFigures.size() > MAX_KEPT) {
             kept.clear();
+            keptFigures.clear();
         }
         long deadline = System.nanoTime() + TIME_PER_REQUEST.toNanos();
         DatasetContract today = all.table().rules().contract();
         Optional<TimeBase> time = Recording.timeOf(today);
         Map<String, PublishedFiles> published = PublishedFiles.each(all.queries(), today.dataset());
         Map<String, List<Extremes>> found = new HashMap<>();
+        List<String> basis = basis(all.queries(), today, figures);
         for (Run run : runs) {
             PublishedFiles file = published.get(run.file().key());
             if (file == null || file.sealed() == 0 || file.rows() > MAX_ROWS) {
                 found.put(
                         run.version().id(),
-                        Collections.nCopies(channels.size(), file == null ? Extremes.Lacking.AWAITED : whyNot(file)));
+                        Collections.nCopies(
+                                figures.size() + channels.size(),
+                                file == null ? Extremes.Lacking.AWAITED : whyNot(file)));
                 continue;
             }
             Function<String, Key> key = channel -> new Key(run.file(), file.version(), time, channel);
@@ -68,17 +84,45 @@ final class KeptExtremes {
                 open.forEach(channel ->
                         kept.put(key.apply(channel), read.getOrDefault(channel, Extremes.Lacking.NO_READINGS)));
             }
-            found.put(
-                    run.version().id(),
-                    channels.stream()
-                            .map(channel -> run.isOutdated()
-                                            && contracts.differs(
-                                                    run.version().stored().contract(), today, channel)
-                                    ? Extremes.Lacking.OUTDATED
-                                    : kept.getOrDefault(key.apply(channel), Extremes.Lacking.LATER))
-                            .toList());
+            FiguresKey ofFigures = new FiguresKey(run.file(), file.version(), basis);
+            if (!figures.isEmpty() && !keptFigures.containsKey(ofFigures) && System.nanoTime() - deadline < 0) {
+                keptFigures.put(
+                        ofFigures,
+                        new PublishedFigures(all.queries(), today, Days.ALL, Optional.of(run.file()))
+                                .read(figures, List.of())
+                                .total());
+            }
+            Predicate<String> isOutdated = channel ->
+                    run.isOutdated() && contracts.differs(run.version().stored().contract(), today, channel);
+            List<Extremes> cells = calculated(figures, keptFigures.getOrDefault(ofFigures, List.of()), isOutdated);
+            channels.forEach(channel -> cells.add(
+                    isOutdated.test(channel)
+                            ? Extremes.Lacking.OUTDATED
+                            : kept.getOrDefault(key.apply(channel), Extremes.Lacking.LATER)));
+            found.put(run.version().id(), cells);
         }
         return found;
+    }
+
+    private static List<String> basis(Queries queries, DatasetContract contract, List<Figure> figures)
+            throws SQLException {
+        List<String> basis = new ArrayList<>(List.of(contract.sha256()));
+        for (Figure figure : figures) {
+            basis.add(figure.formula());
+            for (String other : figure.datasets()) {
+                basis.add(PublishedFiles.read(queries, other, Optional.empty()).version());
+            }
+        }
+        return basis;
+    }
+
+    private static List<Extremes> calculated(List<Figure> figures, List<Value> values, Predicate<String> isOutdated) {
+        List<Extremes> cells = new ArrayList<>();
+        for (int i = 0; i < figures.size(); i++) {
+            Extremes cell = values.isEmpty() ? Extremes.Lacking.LATER : new Extremes.Calculated(values.get(i));
+            cells.add(figures.get(i).columns().stream().anyMatch(isOutdated) ? Extremes.Lacking.OUTDATED : cell);
+        }
+        return cells;
     }
 
     private static Extremes whyNot(PublishedFiles file) {

@@ -1,5 +1,6 @@
 package io.landfall.bot.campaign;
 
+import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.picture.ShownRows;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.text.Texts;
@@ -9,13 +10,14 @@ import io.landfall.bot.totals.Queries;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.UntrustedText;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What PostgreSQL has about runs.
+ * What PostgreSQL has about runs or figures.
  *
  * @param problem why there is nothing, for people
  * @param isAwaited whether the publisher has yet to make the table
@@ -25,12 +27,12 @@ public record Published<T>(Optional<T> value, Readings readings, String problem,
     private static final String UNDEFINED_TABLE = "42P01";
 
     /** Asks within one snapshot. */
-    interface Reader<T> {
-        T read(ShownRows rows) throws SQLException;
+    public interface Reader<T> {
+        T read(ShownRows rows) throws SQLException, IOException;
     }
 
     /** Reads of one generation, or else of the dataset. */
-    static <T> Published<T> read(
+    public static <T> Published<T> read(
             RowsDatabase database, DatasetContract contract, Optional<FileRef> file, Texts texts, Reader<T> reader) {
         if (!database.isThere() || !contract.arrival().publish().database()) {
             return none(contract, texts, texts.get("campaign.no-database"));
@@ -53,8 +55,8 @@ public record Published<T>(Optional<T> value, Readings readings, String problem,
             Field.Kind axis = rows.get().axis().map(Field::kind).orElse(Field.Kind.NUMBER);
             return new Published<>(
                     Optional.of(reader.read(rows.get())), new Readings(contract, axis, texts), "", false);
-        } catch (SQLException e) {
-            return UNDEFINED_TABLE.equals(e.getSQLState())
+        } catch (SQLException | IOException | DatabaseException e) {
+            return e instanceof SQLException refusal && UNDEFINED_TABLE.equals(refusal.getSQLState())
                     ? awaited
                     : none(
                             contract,
@@ -63,7 +65,8 @@ public record Published<T>(Optional<T> value, Readings readings, String problem,
         }
     }
 
-    static <T> Published<T> none(DatasetContract contract, Texts texts, String problem) {
+    /** Nothing, with the reason. */
+    public static <T> Published<T> none(DatasetContract contract, Texts texts, String problem) {
         return new Published<>(Optional.empty(), new Readings(contract, Field.Kind.NUMBER, texts), problem, false);
     }
 }

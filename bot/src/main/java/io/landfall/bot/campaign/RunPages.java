@@ -8,6 +8,7 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.dataset.Histories;
+import io.landfall.bot.figure.SeenFigures;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.picture.ChartOptions;
 import io.landfall.bot.picture.RunLimits;
@@ -16,6 +17,7 @@ import io.landfall.bot.report.Reports;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Argument;
@@ -118,14 +120,21 @@ public final class RunPages implements WebFeature {
         Texts texts = Pages.texts(context);
         RunList list = new RunList(contract, runs(contract, any -> true), RunChoice.of(context));
         List<Run> shown = list.shown();
+        SeenFigures figures = SeenFigures.of(contract, datasets.othersSeenBy(Visitors.of(context), contract));
         int every = contract.arrival().publish().every();
         Published<Map<String, List<Extremes>>> found = every > 1
                 ? Published.none(contract, texts, texts.get("campaign.thinned", every))
                 : Published.read(
-                        rows, contract, Optional.empty(), texts, all -> extremes.of(all, shown, list.channels()));
+                        rows,
+                        contract,
+                        Optional.empty(),
+                        texts,
+                        all -> extremes.of(all, shown, figures.figures(), list.channels()));
         Map<String, Object> values = database.inTransaction(transaction -> Map.of(
                 "list",
                 list,
+                "figures",
+                figures,
                 "extremes",
                 found,
                 "reports",

@@ -114,6 +114,14 @@ public final class Datasets implements EventReaction {
                 .toList();
     }
 
+    /** The other datasets that a person's formulas may read. */
+    public List<DatasetContract> othersSeenBy(Person person, DatasetContract own) {
+        return seenBy(person).stream()
+                .filter(other -> !other.dataset().equals(own.dataset()))
+                .flatMap(other -> contract(other.dataset()).stream())
+                .toList();
+    }
+
     /** What people call a dataset: its title, or its name if it has none; external text. */
     public String title(String dataset) {
         return all().stream()

@@ -8,7 +8,11 @@ import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.FormSchedule.Recipients;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
-import io.landfall.contract.form.saved.ReportPlan.Figure;
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.formula.TwoReadings;
+import io.landfall.contract.internal.plan.PlanFigures;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.time.DateTimeException;
@@ -22,6 +26,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Reads the fields of the builder. A wrong one is a {@link FormRefusedException}. */
 record BuilderFields(Map<String, List<String>> values, Texts texts) {
@@ -32,38 +37,91 @@ record BuilderFields(Map<String, List<String>> values, Texts texts) {
         return values.containsKey("group");
     }
 
-    /** Without a title it is named after its dataset and groups. */
-    ReportPlan plan(DatasetContract contract) {
+    ReportPlan plan(BuilderOffers offers) {
+        DatasetContract contract = offers.contract();
         boolean isAcross = find("layout", "down|across", "across"::equals).orElse(false);
         List<String> groups = all("group", ".+", text -> text).stream()
                 .sorted(Comparator.comparing(group -> isAcross && ReportPlan.TIMES.contains(group)))
                 .toList();
-        String title = find("title", ".+", text -> text)
-                .orElseGet(() -> contract.title() + ": "
-                        + groups.stream()
-                                .map(group ->
-                                        ReportPlan.titleOf(group, contract).in(language()))
-                                .collect(Collectors.joining(", ")));
+        List<Optional<ReportPlan.Figure>> fields = IntStream.range(
+                        0, values.getOrDefault("figure", List.of()).size())
+                .mapToObj(index -> figure(index, offers))
+                .toList();
+        List<ReportPlan.Figure> figures =
+                fields.stream().flatMap(Optional::stream).distinct().toList();
+        Optional<ReportPlan.Sorting> sorting = find("sort", "[1-9]", Integer::valueOf)
+                .map(number -> new ReportPlan.Sorting(
+                        number > fields.size()
+                                ? -1
+                                : fields.get(number - 1).map(figures::indexOf).orElse(-1),
+                        find("order", "falling|rising", "rising"::equals).orElse(false),
+                        values.containsKey("rank")));
+        String title = find("title", ".+", text -> text).orElseGet(() -> title(contract, groups, sorting));
         ReportPlan plan = new ReportPlan(
                 title,
                 language(),
                 groups,
-                all(
-                        "figure",
-                        "\\w+:\\w*",
-                        text -> new Figure(
-                                ReportPlan.Aggregate.valueOf(text.substring(0, text.indexOf(':'))),
-                                text.substring(text.indexOf(':') + 1))),
+                figures,
                 find("chart", ".+", ReportPlan.Chart::valueOf).orElse(ReportPlan.Chart.NONE),
-                filter(),
-                Optional.of(isAcross));
+                filter(contract),
+                Optional.of(isAcross),
+                sorting);
         plan.check(contract);
         return plan;
     }
 
-    /** Without a value it is about empty cells. */
-    private Optional<ReportPlan.Filter> filter() {
-        List<String> given = all("value", "(?s).+", text -> text);
+    private String title(DatasetContract contract, List<String> groups, Optional<ReportPlan.Sorting> sorting) {
+        if (sorting.filter(ReportPlan.Sorting::ranks).isPresent()) {
+            return Message.of("builder.ranking")
+                    .with("dataset", contract.title())
+                    .in(language());
+        }
+        return groups.stream()
+                .map(group -> ReportPlan.titleOf(group, contract).in(language()))
+                .collect(Collectors.joining(", ", contract.title() + ": ", ""));
+    }
+
+    /** Parsing refuses a formula that reads a dataset which the person may not see, also through a named figure. */
+    private Optional<ReportPlan.Figure> figure(int index, BuilderOffers offers) {
+        String chosen = at("figure", index);
+        if (!chosen.startsWith(BuilderOffers.FORMULA)) {
+            return new BuilderFields(Map.of("figure", List.of(chosen)), texts)
+                    .find(
+                            "figure",
+                            "\\w+:\\w*",
+                            text -> new ReportPlan.Figure(
+                                    ReportPlan.Aggregate.valueOf(text.substring(0, text.indexOf(':'))),
+                                    text.substring(text.indexOf(':') + 1)));
+        }
+        String formula = chosen.equals(BuilderOffers.FORMULA) ? at("formula", index) : chosen.substring(1);
+        if (formula.isEmpty()) {
+            return Optional.empty();
+        }
+        TwoReadings.of(formula).ifPresent(readings -> {
+            throw new FormRefusedException(readings.warning());
+        });
+        String heading = at("heading", index).isEmpty() ? formula : at("heading", index);
+        Figure parsed = PlanFigures.parse(ReportPlan.Figure.of(heading, formula), offers.contract(), offers.others());
+        return Optional.of(
+                offers.figures(language()).getOrDefault(chosen, ReportPlan.Figure.of(heading, parsed.pinned())));
+    }
+
+    private String at(String name, int index) {
+        return values.getOrDefault(name, List.of()).stream()
+                .skip(index)
+                .findFirst()
+                .orElse("")
+                .strip();
+    }
+
+    /** Without a value it is about empty cells. The line of a form may be given by its code or label. */
+    private Optional<ReportPlan.Filter> filter(DatasetContract contract) {
+        Optional<FixedForm> form =
+                TotalRules.of(contract).form().filter(any -> at("filter", 0).equals(ReportPlan.LINE));
+        List<String> given = all(
+                "value",
+                "(?s).+",
+                text -> form.flatMap(lines -> lines.line(text)).orElse(text));
         return find("filter", ".+", text -> text)
                 .map(column -> new ReportPlan.Filter(
                         column,

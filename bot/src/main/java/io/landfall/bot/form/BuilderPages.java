@@ -6,14 +6,15 @@ import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.contracts.ShownContracts;
 import io.landfall.bot.database.Database;
+import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.person.Persons;
-import io.landfall.bot.picture.PlanPreview;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.DatasetRemarks;
 import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.command.Argument;
@@ -26,6 +27,9 @@ import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.plan.PlanFigures;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.text.UntrustedText;
@@ -102,7 +106,7 @@ public final class BuilderPages implements WebFeature {
                         context.queryParam("saved") != null,
                         "view",
                         new BuilderView(
-                                contract,
+                                offers(context, contract),
                                 saved.map(FormVersion::form).orElseGet(FormRoutes::newName),
                                 saved,
                                 people,
@@ -110,11 +114,17 @@ public final class BuilderPages implements WebFeature {
                                 Pages.texts(context))));
     }
 
+    private BuilderOffers offers(Context context, DatasetContract contract) {
+        return new BuilderOffers(contract, forms.datasets().othersSeenBy(Visitors.of(context), contract));
+    }
+
     private void preview(Context context) {
         DatasetContract contract = forms.contract(context);
         Texts texts = Pages.texts(context);
         BuilderFields fields = new BuilderFields(context.queryParamMap(), texts);
-        ReportPlan plan = fields.plan(contract);
+        BuilderOffers offers = offers(context, contract);
+        ReportPlan plan = fields.plan(offers);
+        List<Figure> figures = PlanFigures.of(plan, contract, offers.others());
         ReportPeriod days =
                 fields.period().on(clock.instant().atZone(fields.zone()).toLocalDate());
         PublishRules publish = contract.arrival().publish();
@@ -123,10 +133,11 @@ public final class BuilderPages implements WebFeature {
             return;
         }
         try {
-            Optional<PreviewView> view = PlanPreview.read(rows, remarks, context, contract, plan, days)
+            Optional<PreviewView> view = PlanPreview.read(
+                            rows, remarks, context, contract, plan, figures, Days.of(days.from(), days.to()))
                     .map(preview -> new PreviewView(contract, plan, preview, Texts.in(plan.language())));
             Pages.show(context, "forms/preview", Map.of("title", plan.title(), "days", days, "shown", view));
-        } catch (SQLException | IOException e) {
+        } catch (SQLException | IOException | DatabaseException e) {
             context.status(HttpStatus.SERVICE_UNAVAILABLE)
                     .result(texts.get("forms.preview-failed", UntrustedText.message(String.valueOf(e.getMessage()))));
         }
@@ -139,7 +150,7 @@ public final class BuilderPages implements WebFeature {
         commands.answer(
                 context,
                 fields.hasPlan()
-                        ? request.with(Argument.PLAN, Json.text(fields.plan(forms.contract(context))))
+                        ? request.with(Argument.PLAN, Json.text(fields.plan(offers(context, forms.contract(context)))))
                         : request);
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.bot.form;
 
+import io.landfall.bot.formula.Vocabulary;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
@@ -7,12 +8,13 @@ import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.ReportPlan;
-import io.landfall.contract.form.saved.ReportPlan.Figure;
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.plan.PlanTable;
+import io.landfall.contract.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What the fields of the builder show and offer.
@@ -22,31 +24,22 @@ import java.util.stream.Stream;
  * @param people those in the chat who may see the dataset
  */
 public record BuilderView(
-        DatasetContract contract,
+        BuilderOffers offers,
         String form,
         Optional<FormVersion> saved,
         List<Person> people,
         boolean hasMail,
         Texts texts) {
-    /** Empty for a form with uploaded queries. A new report begins with the dataset's total by month. */
+    public DatasetContract contract() {
+        return offers.contract();
+    }
+
+    /** Empty for a form with uploaded queries. */
     public Optional<ReportPlan> plan() {
         return saved.isPresent()
                 ? saved.get().plan()
-                : Optional.of(new ReportPlan(
-                        "",
-                        contract.report().flatMap(ReportBinding::language).orElse(texts.language()),
-                        Stream.concat(
-                                        contract
-                                                .overview()
-                                                .category()
-                                                .filter(any -> ReportPlan.timeOf(contract)
-                                                        .isEmpty())
-                                                .stream(),
-                                        ReportPlan.groupsOf(contract).stream())
-                                .limit(1)
-                                .toList(),
-                        ReportPlan.figuresOf(contract).subList(0, 1),
-                        ReportPlan.Chart.COLUMNS));
+                : Optional.of(offers.first(
+                        contract().report().flatMap(ReportBinding::language).orElse(texts.language())));
     }
 
     public FormSchedule schedule() {
@@ -56,23 +49,26 @@ public record BuilderView(
     /** The choices for the group at an index; only the first is required. */
     public Map<String, String> groups(int index) {
         Map<String, String> choices = new LinkedHashMap<>(index == 0 ? Map.of() : Map.of("", "–"));
-        ReportPlan.groupsOf(contract)
-                .forEach(group -> choices.put(group, texts.said(ReportPlan.titleOf(group, contract))));
+        ReportPlan.groupsOf(contract()).stream()
+                .map(group -> PlanTable.groupOf(group, contract()))
+                .forEach(group -> choices.put(group, texts.said(ReportPlan.titleOf(group, contract()))));
         return choices;
     }
 
     /** The same for a figure. */
     public Map<String, String> figures(int index) {
         Map<String, String> choices = new LinkedHashMap<>(index == 0 ? Map.of() : Map.of("", "–"));
-        ReportPlan.figuresOf(contract)
-                .forEach(figure -> choices.put(value(figure), texts.said(figure.title(contract))));
+        choices.put(BuilderOffers.FORMULA, texts.get("forms.typed"));
+        offers.figures(texts.language())
+                .forEach((value, figure) -> choices.put(value, texts.said(figure.title(contract()))));
         return choices;
     }
 
     /** The choices for the column of the filter. */
     public Map<String, String> filters() {
-        Map<String, String> choices = groups(1);
-        ReportPlan.TIMES.forEach(choices::remove);
+        Map<String, String> choices = new LinkedHashMap<>(Map.of("", "–"));
+        ReportPlan.filtersOf(contract())
+                .forEach(column -> choices.put(column, texts.said(ReportPlan.titleOf(column, contract()))));
         return choices;
     }
 
@@ -82,19 +78,37 @@ public record BuilderView(
     }
 
     public String group(int index) {
-        return plan().orElseThrow().groups().stream().skip(index).findFirst().orElse("");
-    }
-
-    public String figure(int index) {
-        return plan().orElseThrow().figures().stream()
+        return plan().orElseThrow().groups().stream()
+                .map(group -> PlanTable.groupOf(group, contract()))
+                .distinct()
                 .skip(index)
                 .findFirst()
-                .map(BuilderView::value)
                 .orElse("");
     }
 
-    private static String value(Figure figure) {
-        return figure.aggregate() + ":" + figure.column();
+    public String figure(int index) {
+        return typed(index).isPresent()
+                ? BuilderOffers.FORMULA
+                : figureAt(index).map(BuilderOffers::valueOf).orElse("");
+    }
+
+    /** The formula at an index with the titles of datasets, unless it is among the choices. */
+    public Optional<ReportPlan.Formula> typed(int index) {
+        return figureAt(index)
+                .filter(figure ->
+                        !offers.figures(plan().orElseThrow().language()).containsValue(figure))
+                .flatMap(ReportPlan.Figure::formula)
+                .map(formula ->
+                        new ReportPlan.Formula(formula.title(), Figure.titled(formula.text(), offers.others())));
+    }
+
+    private Optional<ReportPlan.Figure> figureAt(int index) {
+        return plan().orElseThrow().figures().stream().skip(index).findFirst();
+    }
+
+    /** What completes a typed formula. */
+    public String vocabulary() {
+        return Json.text(Vocabulary.ofFigures(contract(), offers.others(), texts));
     }
 
     /** Values of a field with their names. */

@@ -1,26 +1,21 @@
 package io.landfall.bot.form;
 
-import io.landfall.bot.picture.PlanPreview;
-import io.landfall.bot.picture.PlanPreview.Line;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.plan.PlanTable;
+import io.landfall.contract.internal.plan.PlanTable.Row;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.math.RoundingMode;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
-import java.time.LocalDate;
-import java.time.YearMonth;
-import java.time.temporal.IsoFields;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,6 +27,7 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
 
     private static final int MAX_POINTS = 400;
     private static final int MAX_PERIODS = 60;
+    private static final int MAX_OFFERED = 500;
 
     /** A row of the table, with its class in the style sheet. */
     public record Shown(String kind, String name, List<String> figures) {}
@@ -56,60 +52,45 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
         return plan.across().isEmpty()
                 ? figures()
                 : Stream.concat(
-                                periods().stream()
-                                        .limit(MAX_PERIODS)
-                                        .map(key -> name(plan.groups().get(1), key)),
+                                table().periods().stream().limit(MAX_PERIODS),
                                 Stream.of(texts.said(Message.of("figures.all-periods"))))
                         .toList();
     }
 
     /** How many periods across are not shown. */
     public int hiddenPeriods() {
-        return Math.max(0, periods().size() - MAX_PERIODS);
+        return Math.max(0, table().periods().size() - MAX_PERIODS);
     }
 
-    private List<String> periods() {
-        return preview.periods().stream()
-                .map(Line::key)
-                .distinct()
-                .sorted(Comparator.comparing(String::isEmpty).thenComparing(Comparator.naturalOrder()))
+    /** What the filter offers. */
+    public List<String> choices() {
+        return table().choices().stream()
+                .filter(value -> !value.isEmpty())
+                .limit(MAX_OFFERED)
                 .toList();
+    }
+
+    private PlanTable table() {
+        return preview.table();
     }
 
     /** A figure's title, its first lines and its totals. */
     private List<Shown> across(int figure) {
-        List<String> periods = periods().stream().limit(MAX_PERIODS).toList();
         List<Shown> shown = new ArrayList<>();
-        shown.add(new Shown("group", figures().get(figure), Collections.nCopies(periods.size() + 1, "")));
-        preview.groups().stream()
-                .limit(MAX_SHOWN)
-                .forEach(group -> shown.add(new Shown(
-                        "",
-                        name(0, group),
-                        cells(figure, periods, preview.lines().getOrDefault(group.group(), List.of()), group))));
-        for (Line total : preview.totals()) {
-            List<Line> parts = preview.periods().stream()
-                    .filter(period -> total.unit().isEmpty()
-                            ? period.unit().isEmpty()
-                            : period.units().equals(total.units()))
-                    .toList();
-            if (!parts.isEmpty() && (!total.unit().isEmpty() || preview.totals().size() == 1)) {
-                shown.add(new Shown(
-                        "group",
-                        withUnit(texts.said(Message.of("builder.total")), total),
-                        cells(figure, periods, parts, total)));
-            }
-        }
+        shown.add(new Shown(
+                "group", figures().get(figure), Collections.nCopies(headers().size(), "")));
+        table().groups().stream().limit(MAX_SHOWN).forEach(group -> shown.add(across("", figure, group)));
+        allTotals().forEach(total -> shown.add(across("group", figure, total)));
         return shown;
     }
 
-    private List<String> cells(int figure, List<String> periods, List<Line> parts, Line whole) {
-        Map<String, Line> byPeriod = parts.stream().collect(Collectors.toMap(Line::key, line -> line));
-        return Stream.concat(
-                        periods.stream().map(key -> Optional.ofNullable(byPeriod.get(key))),
-                        Stream.of(Optional.of(whole)))
-                .map(line -> line.map(own -> number(figure, own)).orElse("–"))
-                .toList();
+    private Shown across(String kind, int figure, Row row) {
+        return new Shown(
+                kind,
+                name(row),
+                Stream.concat(row.parts().stream().limit(MAX_PERIODS), Stream.of(row))
+                        .map(part -> cell(figure, part))
+                        .toList());
     }
 
     /** The first rows. */
@@ -120,78 +101,59 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
                     .flatMap(List::stream)
                     .toList();
         }
-        return preview.groups().stream()
+        return table().groups().stream()
                 .flatMap(group -> Stream.concat(
-                        Stream.of(shown(plan.groups().size() == 1 ? "" : "group", name(0, group), group)),
-                        preview.lines().getOrDefault(group.group(), List.of()).stream()
-                                .map(line -> shown("line", name(1, line), line))))
+                        Stream.of(shown(group.parts().isEmpty() ? "" : "group", group)),
+                        group.parts().stream().map(line -> shown("line", line))))
                 .limit(MAX_SHOWN)
                 .toList();
     }
 
     /** The number of all rows. */
     public int length() {
-        return preview.groups().size()
-                + (plan.across().isPresent()
-                        ? 0
-                        : preview.lines().values().stream().mapToInt(List::size).sum());
+        return table().groups().stream()
+                .mapToInt(group ->
+                        plan.across().isPresent() ? 1 : 1 + group.parts().size())
+                .sum();
     }
 
     public List<Shown> totals() {
-        return preview.totals().stream()
+        return allTotals()
                 .filter(any -> plan.across().isEmpty())
-                .map(total -> shown("", withUnit(texts.said(Message.of("builder.total")), total), total))
+                .map(total -> shown("", total))
                 .toList();
     }
 
-    private Shown shown(String kind, String name, Line line) {
+    private Stream<Row> allTotals() {
+        return Stream.concat(table().unitTotals().stream(), table().total().stream());
+    }
+
+    private Shown shown(String kind, Row row) {
         return new Shown(
                 kind,
-                name,
+                name(row),
                 IntStream.range(0, plan.figures().size())
-                        .mapToObj(i -> number(i, line))
+                        .mapToObj(i -> cell(i, row))
                         .toList());
     }
 
-    private String number(int figure, Line line) {
+    private String cell(int figure, Row row) {
         DecimalFormat format = new DecimalFormat(
                 plan.figures().get(figure).pattern(contract),
                 DecimalFormatSymbols.getInstance(Locale.forLanguageTag(plan.language())));
         format.setRoundingMode(RoundingMode.HALF_UP);
-        return line.figures().get(figure).map(format::format).orElse("–");
+        Value value = row.values().get(figure);
+        return value.number().map(format::format).orElseGet(() -> Value.inWords(value, plan.language()));
     }
 
-    private String name(int index, Line line) {
-        return withUnit(name(plan.groups().get(index), line.key()), line);
-    }
-
-    /** A group may be the currency itself. */
-    private static String withUnit(String name, Line line) {
-        return line.unit().isEmpty() || line.unit().equals(line.key()) ? name : name + ", " + line.unit();
-    }
-
-    private String name(String group, String key) {
-        if (key.isEmpty()) {
-            return texts.said(ReportPlan.nameOfMissing(group));
-        }
-        if (!ReportPlan.TIMES.contains(group)) {
-            return UntrustedText.line(key, 200);
-        }
-        LocalDate day = LocalDate.parse(key);
-        String year = Integer.toString(day.getYear());
-        return switch (group) {
-            case "_month" -> texts.month(YearMonth.from(day));
-            case "_quarter" -> texts.get("forms.quarter", day.get(IsoFields.QUARTER_OF_YEAR), year);
-            case "_year" -> year;
-            default -> texts.day(day);
-        };
+    private static String name(Row row) {
+        return UntrustedText.line(row.name(), 200);
     }
 
     /** None if the plan has no chart. */
     public List<Point> points() {
         DoubleSummaryStatistics range = range();
-        return drawn().map(line -> new Point(name(0, line), y(value(line), range)))
-                .toList();
+        return drawn().map(row -> new Point(name(row), y(value(row), range))).toList();
     }
 
     /** Where columns begin. */
@@ -199,27 +161,18 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
         return y(0, range());
     }
 
-    private Stream<Line> drawn() {
-        boolean isTime = ReportPlan.TIMES.contains(plan.groups().get(0));
-        Stream<Line> lines = preview.groups().stream()
-                .filter(line -> plan.chart() != ReportPlan.Chart.NONE
-                        && line.isDrawn()
-                        && line.figures().get(0).isPresent()
-                        && !(isTime && line.key().isEmpty()));
-        return isTime
-                ? lines.limit(MAX_POINTS)
-                : lines.sorted(Comparator.comparingDouble(PreviewView::value).reversed())
-                        .limit(ReportPlan.MAX_DRAWN);
+    private Stream<Row> drawn() {
+        return table().drawn().stream().limit(MAX_POINTS);
     }
 
     private DoubleSummaryStatistics range() {
-        DoubleSummaryStatistics range = drawn().mapToDouble(PreviewView::value).summaryStatistics();
+        DoubleSummaryStatistics range = drawn().mapToDouble(this::value).summaryStatistics();
         range.accept(0);
         return range;
     }
 
-    private static double value(Line line) {
-        return line.figures().get(0).orElseThrow().doubleValue();
+    private double value(Row row) {
+        return row.values().get(plan.leadingFigure()).number().orElseThrow().doubleValue();
     }
 
     private static double y(double value, DoubleSummaryStatistics range) {

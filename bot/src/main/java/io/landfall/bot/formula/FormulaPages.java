@@ -6,7 +6,11 @@ import io.javalin.http.HttpStatus;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.contracts.ShownContracts;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.figure.FigureGrid;
+import io.landfall.bot.figure.SeenFigures;
+import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.totals.DatasetRemarks;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
@@ -18,9 +22,13 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaPreview;
+import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +39,17 @@ import java.util.Optional;
 public final class FormulaPages implements WebFeature {
     private final Datasets datasets;
     private final LedgerFiles hdfs;
+    private final RowsDatabase rows;
+    private final DatasetRemarks remarks;
     private final WebCommands commands;
 
     /** Takes its parts. */
-    public FormulaPages(Datasets datasets, LedgerFiles hdfs, WebCommands commands) {
+    public FormulaPages(
+            Datasets datasets, LedgerFiles hdfs, RowsDatabase rows, DatasetRemarks remarks, WebCommands commands) {
         this.datasets = datasets;
         this.hdfs = hdfs;
+        this.rows = rows;
+        this.remarks = remarks;
         this.commands = commands;
     }
 
@@ -53,6 +66,9 @@ public final class FormulaPages implements WebFeature {
                 handler.handle(context);
             } catch (InvalidEditException e) {
                 context.status(HttpStatus.CONFLICT).result(Pages.texts(context).said(e.coded()));
+            } catch (FormulaException e) {
+                context.status(HttpStatus.CONFLICT)
+                        .result(Pages.texts(context).said(e.mistake().message()));
             }
         };
     }
@@ -75,22 +91,31 @@ public final class FormulaPages implements WebFeature {
 
     private void step(Context context) throws IOException {
         UnsavedContract contract = unsaved(context);
-        contract.apply(ItemEdits.of(form(context), contract.now()).edits());
+        contract.apply(ItemEdits.of(form(context), contract.now(), others(context, contract))
+                .edits());
+        if (form(context).kind() == ItemKind.FIGURE && !form(context).removes()) {
+            // Only the changed contract shows whether the figure is now calculated from itself.
+            Figure.parse(
+                    FormulaText.bracketed(form(context).text("figure")),
+                    contract.now().contract(),
+                    others(context, contract));
+        }
         show(context, "formulas/items", contract);
+    }
+
+    private List<DatasetContract> others(Context context, UnsavedContract contract) {
+        return datasets.othersSeenBy(Visitors.of(context), contract.now().contract());
     }
 
     private void show(Context context, String template, UnsavedContract contract) {
         Texts texts = Pages.texts(context);
         DatasetContract own = contract.now().contract();
-        List<DatasetContract> others = datasets.seenBy(Visitors.of(context)).stream()
-                .filter(other -> !other.dataset().equals(own.dataset()))
-                .flatMap(other -> datasets.contract(other.dataset()).stream())
-                .toList();
+        List<DatasetContract> others = others(context, contract);
         Pages.show(
                 context,
                 template,
                 Map.of(
-                        "items", new ShownItems(contract.now(), texts),
+                        "items", new ShownItems(contract.now(), others, texts),
                         "vocabulary", Vocabulary.of(own, others, texts),
                         "changes", contract.changes()));
     }
@@ -98,6 +123,49 @@ public final class FormulaPages implements WebFeature {
     private void preview(Context context) throws IOException, InterruptedException {
         UnsavedContract contract = unsaved(context);
         ItemForm form = form(context);
+        Optional<String> ambiguous = form.ambiguous();
+        if (ambiguous.isPresent()) {
+            Message question = Message.text(form.texts().get("formulas.which-reading"));
+            showMistake(context, contract, new FormulaPreview.Mistake("", ambiguous.get(), 0, 0, question));
+        } else if (form.kind() == ItemKind.FIGURE) {
+            previewFigure(context, contract, form);
+        } else {
+            previewRows(context, contract, form);
+        }
+    }
+
+    /** A figure needs no job: PostgreSQL has its rows. */
+    private void previewFigure(Context context, UnsavedContract contract, ItemForm form) {
+        DatasetContract own = contract.now().contract();
+        String formula = form.required("formula");
+        try {
+            SeenFigures figure = new SeenFigures(
+                    Map.of(form.required("figure"), Figure.parse(formula, own, others(context, contract))), List.of());
+            Pages.show(
+                    context,
+                    "formulas/figurePreview",
+                    Map.of("grid", FigureGrid.read(rows, remarks, own, figure, form.texts())));
+        } catch (FormulaException e) {
+            showMistake(context, contract, e.in(form.text("figure"), formula).mistake());
+        }
+    }
+
+    private static void showMistake(Context context, UnsavedContract contract, FormulaPreview.Mistake mistake) {
+        FormulaPreview preview = new FormulaPreview("", Map.of(), Optional.of(mistake), Optional.empty());
+        Pages.show(
+                context,
+                "formulas/preview",
+                Map.of(
+                        "shown",
+                        new ShownPreview(
+                                preview,
+                                mistake.subject(),
+                                form(context),
+                                contract.now().contract())));
+    }
+
+    private void previewRows(Context context, UnsavedContract contract, ItemForm form)
+            throws IOException, InterruptedException {
         ItemEdits.Step step = ItemEdits.tried(form, contract.now());
         if (step.subject().isEmpty()) {
             throw form.refusal("stale");

@@ -5,7 +5,9 @@ import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.engine.draft.CleanNames;
 import java.math.BigDecimal;
@@ -40,12 +42,16 @@ final class ItemEdits {
         this.contract = values.contract();
     }
 
-    /** Adds, changes or removes the form's item. */
-    static Step of(ItemForm form, Attributes values) {
+    /** Adds, changes or removes the form's item; {@code others} are the datasets that its author may see. */
+    static Step of(ItemForm form, Attributes values, List<DatasetContract> others) {
+        form.ambiguous().flatMap(TwoReadings::of).ifPresent(readings -> {
+            throw new InvalidEditException(readings.warning());
+        });
         ItemEdits item = new ItemEdits(form, values);
         switch (form.kind()) {
             case TIME -> item.time();
             case FORMULA -> item.formula();
+            case FIGURE -> item.edits.add(FigureEdits.of(form, values.contract(), others));
             case SPIKES -> item.spikes();
             case PHASES -> item.phases();
             case RULE -> item.subject = "rule:" + item.inList(Attribute.RULES, form.key(), item::rule);
@@ -59,7 +65,7 @@ final class ItemEdits {
     /** The same for a preview. Bounds are tried as a rule on the readings before mending, so that their rows are listed. */
     static Step tried(ItemForm form, Attributes values) {
         if (form.kind() != ItemKind.BOUNDS) {
-            return of(form, values);
+            return of(form, values, List.of());
         }
         ItemEdits item = new ItemEdits(form, values);
         String column = form.required("column");
@@ -224,6 +230,7 @@ final class ItemEdits {
         Map<String, Object> limit = new LinkedHashMap<>(Map.of("column", column));
         limit.putAll(range());
         form.seconds().ifPresent(seconds -> limit.put("seconds", seconds));
+        form.number("gap").ifPresent(any -> limit.put("gap", form.positive("gap")));
         limit.put("phase", form.text("phase"));
         if (contract.evaluation().limits().stream()
                 .noneMatch(known -> known.column().equals(column))) {
@@ -251,12 +258,8 @@ final class ItemEdits {
     private int inList(Attribute attribute, String key, Supplier<Object> item) {
         List<Object> list =
                 new ArrayList<>(values.of(attribute).to().valueStream().toList());
-        int place = list.size();
-        if (!key.isEmpty()) {
-            if (!key.matches("\\d{1,6}") || Integer.parseInt(key) >= list.size()) {
-                throw form.refusal("stale");
-            }
-            place = Integer.parseInt(key);
+        int place = key.isEmpty() ? list.size() : form.place(list.size());
+        if (place < list.size()) {
             list.remove(place);
         }
         if (!form.removes()) {

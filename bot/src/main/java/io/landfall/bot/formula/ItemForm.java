@@ -2,6 +2,7 @@ package io.landfall.bot.formula;
 
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 record ItemForm(Map<String, List<String>> fields, Texts texts) {
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?(\\d{1,18}\\.?|\\d{0,18}\\.\\d{1,18})([eE][-+]?\\d\\d?)?");
+    private static final Pattern THOUSANDS = Pattern.compile("[-+]?[1-9]\\d{0,2},\\d{3}");
 
     ItemKind kind() {
         return Stream.of(ItemKind.values())
@@ -25,6 +27,17 @@ record ItemForm(Map<String, List<String>> fields, Texts texts) {
     /** The column's name or the place in a list, from 0; empty for a new item. */
     String key() {
         return text("key");
+    }
+
+    /** The place of its item in a list; the list's size for a new one. */
+    int place(int size) {
+        if (key().isEmpty()) {
+            return size;
+        }
+        if (!key().matches("\\d{1,6}") || Integer.parseInt(key()) >= size) {
+            throw refusal("stale");
+        }
+        return Integer.parseInt(key());
     }
 
     boolean removes() {
@@ -46,12 +59,15 @@ record ItemForm(Map<String, List<String>> fields, Texts texts) {
         return text(name);
     }
 
-    /** A comma is accepted only where it is the decimal sign: in English, 1,500 could mean two numbers. */
+    /** A comma is a decimal sign, unless it may separate thousands: in English, 1,500 could mean two numbers. */
     Optional<BigDecimal> number(String name) {
         if (text(name).isEmpty()) {
             return Optional.empty();
         }
         String plain = text(name).replaceAll("(?U)\\s", "").replace('−', '-').replace(decimalSign(texts), '.');
+        if (!THOUSANDS.matcher(plain).matches()) {
+            plain = plain.replace(',', '.');
+        }
         if (!NUMBER.matcher(plain).matches()) {
             throw refusal("number", label(name), text(name));
         }
@@ -65,6 +81,13 @@ record ItemForm(Map<String, List<String>> fields, Texts texts) {
     /** The least duration; empty for none. */
     Optional<BigDecimal> seconds() {
         return number("seconds").filter(seconds -> seconds.signum() != 0).map(any -> positive("seconds"));
+    }
+
+    /** The first of its formulas in which a comma has two meanings. */
+    Optional<String> ambiguous() {
+        return Stream.concat(all("formula").stream(), all("when").stream())
+                .filter(formula -> TwoReadings.of(formula).isPresent())
+                .findFirst();
     }
 
     InvalidEditException refusal(String reason, Object... values) {

@@ -7,6 +7,8 @@ public enum ItemKind {
     /** Table or recording, and its time. */
     TIME,
     FORMULA,
+    /** A named formula over a run, a period or a group. */
+    FIGURE,
     SPIKES,
     PHASES,
     RULE,

@@ -6,6 +6,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.EditWords;
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.Formula;
 import io.landfall.contract.internal.formula.FormulaWords;
@@ -22,8 +24,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The formulas, steps, rules and limits of a contract: in words, and as the fields of their forms. */
-public record ShownItems(Attributes values, Texts texts) {
+/** The formulas, steps, rules and limits of a contract: in words, and as the fields of their forms. Figures call the {@code others} by their titles. */
+public record ShownItems(Attributes values, List<DatasetContract> others, Texts texts) {
+    /** For pages that show no figures. */
+    public ShownItems(Attributes values, Texts texts) {
+        this(values, List.of(), texts);
+    }
+
     /**
      * A line of the page.
      *
@@ -54,6 +61,10 @@ public record ShownItems(Attributes values, Texts texts) {
                 all.formulas().stream()
                         .filter(each -> !isRate(each))
                         .map(this::formula)
+                        .toList();
+            case FIGURE ->
+                IntStream.range(0, contract().overview().summaries().figures().size())
+                        .mapToObj(this::figure)
                         .toList();
             case SPIKES -> all.spikes().stream().map(this::spikes).toList();
             case PHASES -> all.phases().stream().map(this::phases).toList();
@@ -130,6 +141,17 @@ public record ShownItems(Attributes values, Texts texts) {
                         "type", type.matches("number|decimal.*") ? type : ""));
     }
 
+    private Item figure(int place) {
+        NamedFigure figure = contract().overview().summaries().figures().get(place);
+        String formula = Figure.titled(figure.formula(), others);
+        return new Item(
+                Integer.toString(place),
+                figure.name(),
+                formula,
+                "",
+                Map.of("figure", figure.name(), "formula", formula));
+    }
+
     private Item spikes(Spikes spikes) {
         return new Item(
                 spikes.column(),
@@ -189,6 +211,7 @@ public record ShownItems(Attributes values, Texts texts) {
                         "atLeast", limit.atLeast().map(this::typed).orElse(""),
                         "atMost", limit.atMost().map(this::typed).orElse(""),
                         "seconds", typed(limit.seconds()),
+                        "gap", limit.gap().map(this::typed).orElse(""),
                         "phase", limit.phase().orElse("")));
     }
 

@@ -4,6 +4,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.internal.formula.FormulaPreview;
+import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.json.Json;
 import java.math.BigDecimal;
@@ -45,7 +46,9 @@ public final class ShownPreview {
     /** What formula-preview.js reads. */
     public String json() {
         Map<String, Object> shown = new LinkedHashMap<>();
-        shown.put("parameters", preview.parameters());
+        if (!preview.file().isEmpty()) {
+            shown.put("parameters", preview.parameters());
+        }
         shown.put(
                 "summary",
                 result().map(this::summary)
@@ -56,11 +59,20 @@ public final class ShownPreview {
                 .ifPresent(mistake -> shown.put(
                         "mistake",
                         Map.of(
-                                "formula", mistake.formula(),
-                                "offset", mistake.offset(),
-                                "length", mistake.length(),
-                                "message", texts.said(mistake.message()),
-                                "isOwn", mistake.subject().equals(subject))));
+                                "formula",
+                                mistake.formula(),
+                                "offset",
+                                mistake.offset(),
+                                "length",
+                                mistake.length(),
+                                "message",
+                                texts.said(mistake.message()),
+                                "readings",
+                                TwoReadings.of(mistake.formula())
+                                        .map(both -> List.of(both.decimal(), both.separated()))
+                                        .orElse(List.of()),
+                                "isOwn",
+                                mistake.subject().equals(subject))));
         result().ifPresent(result -> shown.put("type", result.type()));
         result().filter(this::hasChart).ifPresent(result -> shown.put("drawing", drawing(result)));
         return Json.text(shown);
@@ -143,7 +155,7 @@ public final class ShownPreview {
                 counts.empty() == counts.rows() || lacksPhase(result)
                         ? texts.get("formulas.gives.no-readings")
                         : texts.get("formulas.gives.limit", result.exceedances().size());
-            case TIME, CHANNELS -> throw new IllegalStateException(form.kind() + " has no preview");
+            case TIME, CHANNELS, FIGURE -> throw new IllegalStateException(form.kind() + " has no preview of rows");
         };
         return (texts.get("formulas.gives.file", preview.file(), counts.rows()) + " " + found).strip();
     }

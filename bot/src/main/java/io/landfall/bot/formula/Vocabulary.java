@@ -4,7 +4,9 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.FormulaText;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the page offers to write in a formula. The parameters of a run come with its preview.
@@ -35,6 +37,8 @@ public record Vocabulary(List<Term> columns, List<Term> functions, List<OtherDat
             "ROW",
             "LAST",
             "PREVIOUS");
+    private static final List<String> AGGREGATES = List.of("SUM", "AVERAGE", "MIN", "MAX", "COUNT", "FIRST", "LAST");
+    private static final List<String> ABOVE_AGGREGATES = List.of("IF", "IFERROR", "ROUND", "ABS");
 
     /**
      * A column or function.
@@ -51,15 +55,35 @@ public record Vocabulary(List<Term> columns, List<Term> functions, List<OtherDat
     static Vocabulary of(DatasetContract contract, List<DatasetContract> others, Texts texts) {
         return new Vocabulary(
                 columnsOf(contract, ""),
-                FUNCTIONS.stream().map(name -> function(name, texts)).toList(),
+                FUNCTIONS.stream()
+                        .map(name -> function("function", name, texts))
+                        .toList(),
                 others.stream()
                         .map(other -> new OtherDataset(
                                 other.title(), columnsOf(other, FormulaText.bracketed(other.dataset()) + "!")))
                         .toList());
     }
 
-    private static Term function(String name, Texts texts) {
-        String[] parts = texts.get("formulas.function." + name).split(": ", 2);
+    /** What a figure can use. Named figures and the columns of other datasets stand among its columns. */
+    public static Vocabulary ofFigures(DatasetContract contract, List<DatasetContract> others, Texts texts) {
+        List<Term> names = new ArrayList<>(columnsOf(contract, ""));
+        contract.overview()
+                .summaries()
+                .figures()
+                .forEach(figure ->
+                        names.add(new Term(figure.name(), FormulaText.bracketed(figure.name()), figure.name(), "")));
+        others.forEach(other -> names.addAll(columnsOf(other, FormulaText.bracketed(other.title()) + "!")));
+        return new Vocabulary(
+                names,
+                Stream.concat(
+                                AGGREGATES.stream().map(name -> function("aggregate", name, texts)),
+                                ABOVE_AGGREGATES.stream().map(name -> function("function", name, texts)))
+                        .toList(),
+                List.of());
+    }
+
+    private static Term function(String kind, String name, Texts texts) {
+        String[] parts = texts.get("formulas." + kind + "." + name).split(": ", 2);
         return new Term(name, parts[0].replaceFirst("\\(.+\\)", "("), parts[0], parts[1]);
     }
 

@@ -12,6 +12,12 @@
     }
     form.querySelectorAll("[name=figure]").forEach((figure, index, all) => {
       figure.parentElement.hidden = index > 0 && !figure.value && !all[index - 1].value;
+      figure.parentElement.nextElementSibling.hidden = figure.value !== "=";
+      form.elements.sort.options[index + 1].hidden = !figure.value;
+      if (!figure.value && form.elements.sort.selectedIndex === index + 1) {
+        form.elements.sort.value = "";
+        showFields();
+      }
     });
     form.querySelectorAll("[name=value]").forEach((field, index, all) => {
       field.parentElement.hidden ||= index > 0 && !field.value && !all[index - 1].value;
@@ -42,7 +48,7 @@
   async function preview() {
     running?.abort();
     const { signal } = running = new AbortController();
-    const query = new URLSearchParams([...form.querySelectorAll("#plan [name], [name=zone]")].map((field) => [field.name, field.value]));
+    const query = new URLSearchParams([...form.querySelectorAll("#plan [name]:not([type=checkbox]), #plan [name]:checked, [name=zone]")].map((field) => [field.name, field.value]));
     sheet.ariaBusy = "true";
     const answer = await request(`${sheet.dataset.address}?${query}`, { signal });
     const text = await answer.text().catch((error) => error.message);
@@ -56,7 +62,7 @@
   const zone = form.elements.zone;
   const zones = new Set([zone.value || new Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")]);
   zone.replaceChildren(...[...zones].map((name) => new Option(name)));
-  form.addEventListener("change", showFields);
+  form.addEventListener("change", showFields, true); // before the preview reads the fields
   form.addEventListener("submit", () => tell(form.dataset.wait));
   resume();
   showFields();
@@ -64,7 +70,9 @@
     document.getElementById("add-column").addEventListener("click", keepChoices);
     form.addEventListener("change", keepChoices);
     document.addEventListener("renewed", () => isResumed && sheet.ariaBusy !== "true" && preview()); // files get the new column
-    document.getElementById("plan").addEventListener("change", preview);
+    const plan = document.getElementById("plan");
+    plan.addEventListener("change", preview);
+    import("./formula-completion.js").then(({ completeIn }) => completeIn(form, JSON.parse(plan.dataset.vocabulary), () => ({}), plan.dataset, preview));
     preview();
   }
 }

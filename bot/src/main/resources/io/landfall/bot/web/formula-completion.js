@@ -42,8 +42,9 @@ const element = (name, properties) => Object.assign(document.createElement(name)
  * @param {Vocabulary} vocabulary
  * @param {() => Record<string, string>} parameters those of the last file, as far as they are known
  * @param {Record<string, string>} words "parameter" and "suggestions" in the reader's language
+ * @param {() => void} finish what Enter does while nothing is offered
  */
-export function completeIn(form, vocabulary, parameters, words) {
+export function completeIn(form, vocabulary, parameters, words, finish) {
   const box = element("ul", { id: "suggestions", role: "listbox", ariaLabel: words.suggestions });
   const foreign = vocabulary.lists.flatMap((list) => list.columns.map((term) => ({ ...term, about: list.title })));
   /** @type {{field: HTMLTextAreaElement, place: Place, terms: Term[], active: number} | undefined} */
@@ -108,7 +109,7 @@ export function completeIn(form, vocabulary, parameters, words) {
     /** @type {Record<string, () => void>} */
     const actions = open
       ? { ArrowDown: () => activate(1), ArrowUp: () => activate(-1), Enter: choose, Tab: choose, Escape: close }
-      : { Enter: () => form.requestSubmit() };
+      : { Enter: finish };
     if (actions[event.key]) {
       event.preventDefault();
       actions[event.key]();

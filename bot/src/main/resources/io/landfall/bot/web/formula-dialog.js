@@ -53,7 +53,8 @@ export function openForm(name, fields, { page, vocabulary, previews, step }) {
 
   if (form.querySelector(".formula")) {
     const columns = vocabulary.columns.filter((column) => column.name !== fields.key);
-    completeIn(form, { ...vocabulary, columns }, () => previews.parameters ?? {}, dataOf(page));
+    const own = form.querySelector("[data-vocabulary]")?.getAttribute("data-vocabulary"); // a figure has other names and functions
+    completeIn(form, own ? JSON.parse(own) : { ...vocabulary, columns }, () => previews.parameters ?? {}, dataOf(page), () => form.requestSubmit());
     previews.findParameters();
   }
 

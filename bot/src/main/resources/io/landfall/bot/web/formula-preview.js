@@ -4,10 +4,10 @@ import { dataOf, fieldsOf, find } from "./elements.js";
 
 /**
  * @typedef {{status: number, text: string, element?: HTMLElement}} Answer
- * @typedef {{formula: string, offset: number, length: number, message: string, isOwn: boolean}} Mistake
+ * @typedef {{formula: string, offset: number, length: number, message: string, isOwn: boolean, readings: string[]}} Mistake
  * @typedef {{title: string, panel: number, points: {at: number, min: number, max: number}[]}} Curve
  * @typedef {{curves: Curve[], panels: Parameters<Chart["draw"]>[2], phases: import("./chart-limits.js").Phase[]}} Drawing
- * @typedef {{summary: string, parameters: Record<string, string>, type?: string, mistake?: Mistake, drawing?: Drawing}} Preview see ShownPreview.java
+ * @typedef {{summary: string, parameters?: Record<string, string>, type?: string, mistake?: Mistake, drawing?: Drawing}} Preview see ShownPreview.java
  */
 
 /** The job has not answered yet; the same request waits again. */
@@ -123,15 +123,21 @@ export class PreviewPane {
     return [...this.form.querySelectorAll("textarea")].find((field) => mistake.formula && field.value.trim() === mistake.formula);
   }
 
-  /** Repeats the formula below its field, with the place marked. @param {Mistake} mistake */
+  /** Repeats the formula below its field, with the place marked. If it has two readings, a button writes each. @param {Mistake} mistake */
   #mark(mistake) {
-    const { formula, offset, length, message } = mistake;
+    const { formula, offset, length, message, readings } = mistake;
     const field = this.#fieldOf(mistake);
     const [code, mark] = ["code", "mark"].map((name) => document.createElement(name));
     mark.textContent = formula.slice(offset, offset + length) || " ";
     code.append(formula.slice(0, offset), mark, formula.slice(offset + length));
     field?.setAttribute("aria-invalid", "true");
-    (field?.closest(".formula")?.querySelector(".mistake") ?? this.refusal).append(formula && code, message);
+    const buttons = readings.map((textContent) => Object.assign(document.createElement("button"), { type: "button", textContent }));
+    buttons.forEach((button) => button.addEventListener("click", () => {
+      field?.focus();
+      field?.setRangeText(button.textContent, 0, field.value.length, "end");
+      this.form.dispatchEvent(new Event("input"));
+    }));
+    (field?.closest(".formula")?.querySelector(".mistake") ?? this.refusal).append(buttons.length > 0 ? "" : formula && code, message, ...buttons);
   }
 
   /** @param {Mistake} mistake */

@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.json.Json;
@@ -116,6 +117,28 @@ final class ItemEditsTest {
         assertThat(contract().columns().get(1).maximum().orElseThrow()).isEqualByComparingTo("1200");
     }
 
+    @Test
+    void aLimitTakesItsGapAndADecimalCommaInEnglishToo() {
+        send("kind=limit&column=flow&atMost=10,0&gap=0,250");
+
+        Limit limit = contract().evaluation().limits().get(0);
+        assertThat(limit.atMost().orElseThrow()).isEqualByComparingTo("10");
+        assertThat(limit.gap().orElseThrow()).isEqualByComparingTo("0.25");
+    }
+
+    @Test
+    void figuresFollowNewNamesAndKeepWhatTheyUse() {
+        send("kind=formula&title=Power&formula=[Flow] * [Head]&inferred=number");
+        send("kind=figure&figure=Peak&formula=MAX([Power])");
+        send("kind=figure&figure=Reserve&formula=90 - [Peak]");
+        send("kind=figure&key=0&figure=Top&formula=MAX([Power])");
+
+        assertThat(contract().overview().summaries().figures())
+                .containsExactly(new NamedFigure("Top", "MAX([Power])"), new NamedFigure("Reserve", "90 - [Top]"));
+        assertThatThrownBy(() -> send("kind=figure&key=0&remove=true")).hasMessageContaining("“Reserve” uses this one");
+        assertThatThrownBy(() -> send("kind=formula&key=power&remove=true")).hasMessageContaining("Top");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             kind=limit&column=flow&atMost=1,500 | is not a number
@@ -127,6 +150,9 @@ final class ItemEditsTest {
             kind=formula&key=flow&remove=true | Load the page again
             kind=rule&key=3&remove=true | Load the page again
             kind=phases&title=Mode&was=&phase=a&when=&was=&phase=b&when= | needs a condition
+            kind=limit&column=flow&atMost=2&gap=0 | above 0
+            kind=formula&title=Level&formula=LOG([Flow]*2,5) | LOG([Flow]*2.5)
+            kind=figure&figure=flow&formula=MAX([Flow]) | Choose another name
             kind=channels | at least one
             """)
     void refusesAWrongFieldWithItsRemedy(String fields, String reason) {
@@ -141,7 +167,8 @@ final class ItemEditsTest {
                 .collect(Collectors.groupingBy(
                         field -> field[0], Collectors.mapping(field -> field[1], Collectors.toList())));
         UnsavedContract contract = unsaved();
-        contract.apply(ItemEdits.of(new ItemForm(fields, texts), contract.now()).edits());
+        contract.apply(ItemEdits.of(new ItemForm(fields, texts), contract.now(), List.of())
+                .edits());
         changes = contract.changes();
     }
 

@@ -46,7 +46,7 @@ public final class OpenForm implements AutoCloseable {
         return unpack(
                 version.get()
                         .plan()
-                        .map(plan -> new PlanQueries(plan.withSendersOf(contract)).renewed(archive))
+                        .map(plan -> new PlanQueries(plan).renewed(archive))
                         .orElse(archive),
                 name);
     }

@@ -39,7 +39,9 @@ public final class PlanForm {
                 new PlanTemplate(plan, figures)
                         .write(
                                 plain(plan.title()),
-                                plan.filter().map(filter -> said(filter.inWords(contract))),
+                                plan.subtitles(contract).stream()
+                                        .map(this::said)
+                                        .toList(),
                                 Stream.concat(
                                                 plan.groups().stream()
                                                         .map(group -> ReportPlan.titleOf(group, contract)),
@@ -67,26 +69,30 @@ public final class PlanForm {
             }
         }
         if (plan.chart() != ReportPlan.Chart.NONE) {
-            Message group = ReportPlan.titleOf(first, contract);
-            String figure = quoted(said(plan.figures().get(0).title(contract)));
+            String drawn = figures.get(plan.leadingFigure());
+            String figure = quoted(said(plan.figures().get(plan.leadingFigure()).title(contract)));
             lines.addAll(List.of(
                     "charts:",
                     "  figures:",
                     "    kind: " + plan.chart().name().toLowerCase(Locale.ROOT),
                     "    data: drawn",
                     "    x: name",
-                    "    y: figure1",
-                    "    names: {figure1: " + figure + "}",
+                    "    y: " + drawn,
+                    "    names: {" + drawn + ": " + figure + "}",
                     "    yTitle: " + figure,
-                    "    xTitle: "
-                            + quoted(said(
-                                    ReportPlan.TIMES.contains(first)
-                                            ? group
-                                            : Message.of("builder.largest")
-                                                    .with("group", group)
-                                                    .with("max", ReportPlan.MAX_DRAWN)))));
+                    "    xTitle: " + quoted(said(axis()))));
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    private Message axis() {
+        Message group = ReportPlan.titleOf(first, contract);
+        if (ReportPlan.TIMES.contains(first)) {
+            return group;
+        }
+        return plan.sorting().isPresent() || first.equals(ReportPlan.LINE)
+                ? Message.of("builder.first").with("group", group).with("max", ReportPlan.MAX_DRAWN)
+                : Message.of("builder.largest").with("group", group).with("max", ReportPlan.MAX_DRAWN);
     }
 
     private String said(Message message) {

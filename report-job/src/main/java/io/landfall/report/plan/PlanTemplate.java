@@ -9,10 +9,10 @@ import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.apache.poi.xwpf.usermodel.XWPFParagraph;
 import org.apache.xmlbeans.XmlCursor;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTPageSz;
 import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTRow;
@@ -47,13 +47,13 @@ final class PlanTemplate {
     }
 
     /** Takes the headers of the groups, followed by those of the figures. */
-    byte[] write(String title, Optional<String> filter, List<String> headers) throws IOException {
+    byte[] write(String title, List<String> subtitles, List<String> headers) throws IOException {
         try (InputStream blank = Objects.requireNonNull(
                         PlanTemplate.class.getResourceAsStream("blank." + plan.language() + ".docx"));
                 XWPFDocument document = new XWPFDocument(blank)) {
             document.getParagraphArray(0).getRuns().get(0).setText(title, 0);
-            filter.ifPresent(text ->
-                    insert(document, document.getParagraphArray(1).getCTP().newCursor(), text));
+            XWPFParagraph period = document.getParagraphArray(1);
+            subtitles.forEach(text -> insert(document, period.getCTP().newCursor(), text));
             if (plan.chart() == ReportPlan.Chart.NONE) {
                 document.removeBodyElement(document.getPosOfParagraph(document.getParagraphs().stream()
                         .filter(paragraph -> paragraph.getText().startsWith("{{chart."))

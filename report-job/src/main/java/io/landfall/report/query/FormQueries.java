@@ -8,8 +8,10 @@ import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.plan.PlanResult;
 import io.landfall.report.spark.FastDays;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -42,6 +44,7 @@ public final class FormQueries implements Results {
     private final Map<String, Object> options = new HashMap<>();
     private final Map<String, Dataset<Row>> views = new HashMap<>();
     private final Map<String, ResultTable> results = new HashMap<>();
+    private Optional<List<DatasetContract>> givenDatasets = Optional.empty();
 
     /**
      * Prepares the queries of a report.
@@ -140,7 +143,12 @@ public final class FormQueries implements Results {
 
     /** Reads the contracts in force. A figure must get only those that its author may see. */
     public List<DatasetContract> datasets() {
-        return tables.figures().datasets();
+        return givenDatasets.orElseGet(tables.figures()::datasets);
+    }
+
+    /** Takes these for the {@link #datasets}, and not the contracts below the root. */
+    public void useDatasets(List<DatasetContract> contracts) {
+        givenDatasets = Optional.of(contracts);
     }
 
     /** Which rows the results so far depend on. */
@@ -238,6 +246,9 @@ public final class FormQueries implements Results {
         if (Set.of("readings", "files", "completeness", "completeness_by_file", "expected", "report")
                 .contains(name)) {
             view("rows", waiting);
+        }
+        if (name.equals(PlanResult.TABLE) && Files.exists(source.form().folder().resolve(PlanResult.FILE))) {
+            return PlanResult.of(spark, source.form().folder(), source.contract(), datasets(), figures());
         }
         return tables.table(name)
                 .orElseThrow(() -> new ReportRefusedException(Message.of("report.unknown-query")

@@ -14,12 +14,12 @@ import static org.apache.spark.sql.functions.when;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.form.FormFile;
 import io.landfall.contract.internal.total.Measure;
-import io.landfall.contract.internal.total.PlanTotals;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.report.curated.CuratedRows;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +44,9 @@ final class NumberTables {
     private static final String CHANNELS = "_channels";
     private static final String CHANNEL_TYPE = "STRUCT<unit_no INT, unit STRING, value DECIMAL(38,12),"
             + " weighted DECIMAL(38,12), weight DECIMAL(38,12), replaced_on DATE, channel_no INT>";
+
+    /** The {@code replaced_on} of a row without a time: it is no sender's last one. */
+    private static final LocalDate NEVER_LAST = LocalDate.of(1, 1, 1);
 
     /** Holds what is read from the dataset's own columns, which those of the form may hide. */
     private static final String OWN = "_own";
@@ -131,7 +134,7 @@ final class NumberTables {
         };
         TotalRules rules = source.rules();
         if (rules.form().isPresent() && figures.containsKey(column)) {
-            replaced = when(isLine(column, number, rules::neverAdds), lit(PlanTotals.NEVER_LAST))
+            replaced = when(isLine(column, number, rules::neverAdds), lit(NEVER_LAST))
                     .when(
                             isLine(column, number, line -> rules.takesLast(rules.measure(column), line)),
                             replacedOn(number, Measure.Summary.LAST))
@@ -162,7 +165,7 @@ final class NumberTables {
                 .over(Window.partitionBy(col("_sender"), number.getField("unit_no"))
                         .orderBy(takesFirst ? time.asc() : time.desc())
                         .rangeBetween(Window.unboundedPreceding(), -1));
-        return when(time.isNull(), lit(PlanTotals.NEVER_LAST))
+        return when(time.isNull(), lit(NEVER_LAST))
                 .otherwise(timestamp_micros(next).cast("date"));
     }
 

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.summary.Summaries;
 import io.landfall.contract.internal.weight.PriceWeights;
 import io.landfall.contract.message.Message;
@@ -21,8 +22,9 @@ import java.util.stream.Stream;
  * What someone chose for a report without SQL.
  *
  * @param groups one or two of {@link #groupsOf}
- * @param chart of the first figure by the first group
+ * @param chart of the {@linkplain #leadingFigure leading figure} by the first group
  * @param across whether the second group, which is a period then, has columns instead of lines
+ * @param sorting without it, periods and the lines of a form keep their order, and other groups begin with the largest
  */
 public record ReportPlan(
         String title,
@@ -31,9 +33,13 @@ public record ReportPlan(
         List<Figure> figures,
         Chart chart,
         Optional<Filter> filter,
-        Optional<Boolean> across) {
+        Optional<Boolean> across,
+        Optional<Sorting> sorting) {
     /** Groups by the sender of a row's file. No column's name begins with an underscore. */
     public static final String SENDER = "_sender";
+
+    /** Groups by the line of a fixed form. */
+    public static final String LINE = FigureTable.LINE;
 
     /** Groups by the date of a row; each is a unit of SQL's {@code date_trunc} after the underscore. */
     public static final List<String> TIMES = List.of("_month", "_day", "_week", "_quarter", "_year");
@@ -54,9 +60,34 @@ public record ReportPlan(
         across = across.filter(Boolean::booleanValue);
     }
 
+    /** In the usual order. */
+    public ReportPlan(
+            String title,
+            String language,
+            List<String> groups,
+            List<Figure> figures,
+            Chart chart,
+            Optional<Filter> filter,
+            Optional<Boolean> across) {
+        this(title, language, groups, figures, chart, filter, across, Optional.empty());
+    }
+
     /** Of all rows, with lines for all groups. */
     public ReportPlan(String title, String language, List<String> groups, List<Figure> figures, Chart chart) {
         this(title, language, groups, figures, chart, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Sorts the groups by a figure.
+     *
+     * @param figure its index, from 0
+     * @param ranks whether each group shows its place
+     */
+    public record Sorting(int figure, boolean ascending, boolean ranks) {}
+
+    /** The index of the figure that sorts the groups, and is drawn. */
+    public int leadingFigure() {
+        return sorting.map(Sorting::figure).orElse(0);
     }
 
     /**
@@ -96,6 +127,18 @@ public record ReportPlan(
         }
     }
 
+    /** The lines below the title: its filter, and the unit that the files name above their headers. */
+    public List<Message> subtitles(DatasetContract contract) {
+        return Stream.concat(
+                        filter.map(own -> own.inWords(contract)).stream(),
+                        contract
+                                .reading()
+                                .titleUnit()
+                                .map(unit -> Message.of("builder.unit").with("unit", unit))
+                                .stream())
+                .toList();
+    }
+
     /** The same with today's names in a filter of senders. */
     public ReportPlan withSendersOf(DatasetContract contract) {
         UnaryOperator<String> today =
@@ -104,7 +147,7 @@ public record ReportPlan(
                 ? new Filter(
                         SENDER, own.excludes(), own.values().stream().map(today).toList())
                 : own);
-        return new ReportPlan(title, language, groups, figures, chart, renamed, across);
+        return new ReportPlan(title, language, groups, figures, chart, renamed, across, sorting);
     }
 
     /** The plan of the totals below periods across. */
@@ -128,8 +171,30 @@ public record ReportPlan(
         COUNT
     }
 
-    /** A column of the report. {@code COUNT} counts rows, and has an empty {@code column}. */
-    public record Figure(Aggregate aggregate, String column) {
+    /** A figure in the language of formulas, with its header. It calls other datasets by their names, which never change. */
+    public record Formula(String title, String text) {
+        /** Shortens the title. */
+        public Formula {
+            title = UntrustedText.line(title, MAX_TITLE_LENGTH).strip();
+        }
+    }
+
+    /**
+     * A column of the report. {@code COUNT} counts rows, and has an empty {@code column}.
+     *
+     * @param formula takes the place of the aggregate and its column
+     */
+    public record Figure(Aggregate aggregate, String column, Optional<Formula> formula) {
+        /** An aggregate of one column. */
+        public Figure(Aggregate aggregate, String column) {
+            this(aggregate, column, Optional.empty());
+        }
+
+        /** A formula with its header. */
+        public static Figure of(String title, String formula) {
+            return new Figure(Aggregate.SUM, "", Optional.of(new Formula(title, formula)));
+        }
+
         /** Its term in the SQL of both Spark and PostgreSQL, given that of its column. */
         public String sql(UnaryOperator<String> value) {
             return aggregate.name().toLowerCase(Locale.ROOT) + "(" + (column.isEmpty() ? "*" : value.apply(column))
@@ -138,6 +203,9 @@ public record ReportPlan(
 
         /** Its header. */
         public Message title(DatasetContract contract) {
+            if (formula.isPresent()) {
+                return Message.text(formula.get().title());
+            }
             String name = column.isEmpty()
                     ? ""
                     : contract.columns().get(contract.indexOf(column)).titleWithUnit();
@@ -163,10 +231,10 @@ public record ReportPlan(
 
         /** How its numbers are written, for {@link java.text.DecimalFormat}. */
         public String pattern(DatasetContract contract) {
-            ColumnType type = column.isEmpty()
+            ColumnType type = formula.isPresent() || column.isEmpty()
                     ? new ColumnType.Int64()
                     : contract.columns().get(contract.indexOf(column)).type();
-            if (type instanceof ColumnType.Float64) {
+            if (formula.isPresent() || type instanceof ColumnType.Float64) {
                 return "#,##0.00##";
             }
             int digits = Math.max(
@@ -190,6 +258,7 @@ public record ReportPlan(
         if (!contract.senders().all().isEmpty()) {
             groups.add(SENDER);
         }
+        contract.overview().summaries().form().ifPresent(form -> groups.add(LINE));
         readable(contract, OverviewColumns.categories(contract.columns()))
                 .filter(name -> !contract.overview().sums().contains(name))
                 .forEach(groups::add);
@@ -236,6 +305,7 @@ public record ReportPlan(
             case "_quarter" -> Message.of("builder.quarter");
             case "_year" -> Message.of("builder.year");
             case SENDER -> Message.of("builder.sender");
+            case LINE -> Message.of("builder.line");
             default -> Message.text(contract.titleOf(group));
         };
     }
@@ -252,7 +322,7 @@ public record ReportPlan(
     }
 
     /**
-     * Checks that it names only what a dataset offers; after that its names are safe in SQL.
+     * Checks that it names only what a dataset offers. Formulas are checked when they are parsed.
      *
      * @throws FormRefusedException if it does not
      */
@@ -268,6 +338,9 @@ public record ReportPlan(
                 && (groups.size() < 2 || TIMES.contains(groups.get(0)) || !TIMES.contains(groups.get(1)))) {
             throw new FormRefusedException(Message.of("figures.bad-across"));
         }
+        if (leadingFigure() < 0 || leadingFigure() >= figures.size()) {
+            throw new FormRefusedException(Message.of("builder.bad-sorting"));
+        }
         filter.ifPresent(Filter::check);
         List<String> unknown = Stream.concat(
                         Stream.concat(
@@ -277,6 +350,7 @@ public record ReportPlan(
                                         .filter(Predicate.not(filtersOf(contract)::contains))
                                         .stream()),
                         figures.stream()
+                                .filter(figure -> figure.formula().isEmpty())
                                 .filter(Predicate.not(figuresOf(contract)::contains))
                                 .map(Figure::column))
                 .toList();

@@ -1,6 +1,7 @@
 package io.landfall.contract.internal.figure;
 
 import io.landfall.contract.message.Message;
+import io.landfall.contract.text.Notation;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;
@@ -16,6 +17,17 @@ public sealed interface Value {
 
     static Value of(Optional<BigDecimal> number) {
         return number.map(Value::of).orElse(NONE);
+    }
+
+    /** As a table shows it; a dash if it is missing. */
+    static String inWords(Value value, String language) {
+        if (value instanceof Number number) {
+            return Notation.in(language).number(number.shown());
+        }
+        if (value instanceof Bool condition) {
+            return (condition.value() ? Message.of("edit.yes") : Message.of("edit.none")).in(language);
+        }
+        return value instanceof Text text ? text.value() : "–";
     }
 
     /** Empty for all other values. With a default method, initializing {@link #NONE} could deadlock. */

@@ -1,0 +1,37 @@
+package io.landfall.bot.figure;
+
+import io.javalin.http.Context;
+import io.javalin.http.NotFoundResponse;
+import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.table.RowsDatabase;
+import io.landfall.bot.totals.DatasetRemarks;
+import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.Visitors;
+import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.dataset.DatasetContract;
+import java.util.Map;
+
+/** The part of a dataset's overview that has its named figures. */
+public record FigurePages(Datasets datasets, RowsDatabase rows, DatasetRemarks remarks) implements WebFeature {
+    @Override
+    public void addTo(JavalinDefaultRoutingApi routes) {
+        routes.get("/datasets/{dataset}/figures", this::show);
+    }
+
+    private void show(Context context) {
+        DatasetContract contract =
+                datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
+        SeenFigures figures = SeenFigures.of(contract, datasets.othersSeenBy(Visitors.of(context), contract));
+        Pages.show(
+                context,
+                "figures/part",
+                Map.of(
+                        "contract",
+                        contract,
+                        "figures",
+                        figures,
+                        "grid",
+                        FigureGrid.read(rows, remarks, contract, figures, Pages.texts(context))));
+    }
+}

@@ -1,0 +1,81 @@
+package io.landfall.bot.form;
+
+import io.javalin.http.Context;
+import io.landfall.bot.table.QueryWatch;
+import io.landfall.bot.table.RowsDatabase;
+import io.landfall.bot.totals.DatasetRemarks;
+import io.landfall.bot.totals.PublishedFigures;
+import io.landfall.bot.totals.PublishedTable;
+import io.landfall.bot.totals.Queries;
+import io.landfall.bot.web.ClientConnection;
+import io.landfall.bot.worker.BackgroundWorker;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.plan.PlanTable;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.message.Message;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The figures of a report's plan, from PostgreSQL, which answers faster than a report is made. */
+public record PlanPreview(PlanTable table, List<Message> warnings) {
+    /** The rows of a query that a document can show. */
+    public static final int MAX_LINES = 20_000;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    /** Calculates a checked plan for fixed days, as long as the browser waits; empty if there are no rows. */
+    static Optional<PlanPreview> read(
+            RowsDatabase database,
+            DatasetRemarks remarks,
+            Context context,
+            DatasetContract contract,
+            ReportPlan plan,
+            List<Figure> figures,
+            Days days)
+            throws SQLException, IOException {
+        try (Connection connection = database.connect(TIMEOUT)) {
+            BackgroundWorker watch = QueryWatch.start(connection, new ClientConnection(context));
+            try (watch) {
+                Queries queries = new Queries(connection);
+                Optional<PublishedTable> rows = PublishedTable.find(queries, contract);
+                if (rows.isEmpty()) {
+                    return Optional.empty();
+                }
+                PlanTable table = PlanTable.of(
+                        plan, contract, figures, new PublishedFigures(queries, contract, days, Optional.empty()));
+                if (table.groups().isEmpty() && table.choices().isEmpty()) {
+                    return Optional.empty();
+                }
+                List<Message> warnings = warnings(plan.withSendersOf(contract), contract, table);
+                List<String> columns = figures.stream()
+                        .flatMap(figure -> figure.columns().stream())
+                        .distinct()
+                        .toList();
+                warnings.addAll(remarks.on(rows.get(), Optional.empty(), days, columns));
+                return Optional.of(new PlanPreview(table, warnings));
+            }
+        }
+    }
+
+    private static List<Message> warnings(ReportPlan plan, DatasetContract contract, PlanTable table) {
+        List<Message> warnings = new ArrayList<>(table.notes());
+        plan.filter()
+                .ifPresent(filter -> filter.values().stream()
+                        .filter(value -> !value.isEmpty() && !table.choices().contains(value))
+                        .forEach(value -> warnings.add(Message.of("figures.no-such-value")
+                                .with("value", value)
+                                .with("column", ReportPlan.titleOf(filter.column(), contract)))));
+        if (TotalRules.of(contract).isSnapshots()) {
+            warnings.add(Message.of("totals.snapshots"));
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,6 @@
+@import io.landfall.bot.campaign.Published
+@import io.landfall.bot.figure.FigureGrid
+@import io.landfall.bot.text.Texts
+@param Texts texts
+@param Published<FigureGrid> grid
+<div data-preview='{"summary": ""}'>@template.figures.grid(texts, grid)</div>
