@@ -4,7 +4,7 @@
 @import io.landfall.bot.campaign.Run
 @import io.landfall.bot.campaign.RunChoice
 @import io.landfall.bot.campaign.RunList
-@import io.landfall.bot.figure.SeenFigures
+@import io.landfall.bot.totals.SeenFigures
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.picture.ChartOptions
 @import io.landfall.bot.report.Reports

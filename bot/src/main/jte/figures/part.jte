@@ -1,6 +1,6 @@
 @import io.landfall.bot.campaign.Published
 @import io.landfall.bot.figure.FigureGrid
-@import io.landfall.bot.figure.SeenFigures
+@import io.landfall.bot.totals.SeenFigures
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract

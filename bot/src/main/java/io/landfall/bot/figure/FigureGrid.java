@@ -7,6 +7,7 @@ import io.landfall.bot.totals.DatasetRemarks;
 import io.landfall.bot.totals.KeptTotals;
 import io.landfall.bot.totals.PublishedFigures;
 import io.landfall.bot.totals.Queries;
+import io.landfall.bot.totals.SeenFigures;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.figure.FigureSource;

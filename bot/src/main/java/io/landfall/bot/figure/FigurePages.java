@@ -6,6 +6,7 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.totals.DatasetRemarks;
+import io.landfall.bot.totals.SeenFigures;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebFeature;

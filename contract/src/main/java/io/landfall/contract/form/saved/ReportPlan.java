@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
-import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.summary.Summaries;
 import io.landfall.contract.internal.weight.PriceWeights;
 import io.landfall.contract.message.Message;
@@ -39,7 +38,7 @@ public record ReportPlan(
     public static final String SENDER = "_sender";
 
     /** Groups by the line of a fixed form. */
-    public static final String LINE = FigureTable.LINE;
+    public static final String LINE = "_line";
 
     /** Groups by the date of a row; each is a unit of SQL's {@code date_trunc} after the underscore. */
     public static final List<String> TIMES = List.of("_month", "_day", "_week", "_quarter", "_year");

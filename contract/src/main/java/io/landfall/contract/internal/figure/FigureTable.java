@@ -37,7 +37,7 @@ public final class FigureTable {
     public static final String SENDER = ReportPlan.SENDER;
 
     /** The lines of a fixed form. */
-    public static final String LINE = "_line";
+    public static final String LINE = ReportPlan.LINE;
 
     /** The currency or unit; its key is empty if all rows have the same. */
     public static final String UNIT = "_unit";

@@ -1,4 +1,4 @@
-package io.landfall.bot.figure;
+package io.landfall.bot.totals;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.figure.Figure;
