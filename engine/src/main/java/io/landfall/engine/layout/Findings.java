@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules.UnusualFile;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -111,7 +112,9 @@ public record Findings(
         for (Map.Entry<Integer, Zeros> each : new TreeMap<>(zeros).entrySet()) {
             Column column = contract.columns().get(each.getKey());
             String padded = each.getValue().padded();
-            if (padded.isEmpty() || column.pattern().isPresent()) {
+            if (padded.isEmpty()
+                    || column.pattern().isPresent()
+                    || Recording.timeColumns(contract).contains(column.name())) {
                 continue;
             }
             if (DoubtPolicy.of(contract).grows()) {

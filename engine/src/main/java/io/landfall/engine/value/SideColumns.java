@@ -24,7 +24,7 @@ public final class SideColumns {
         List<String> summed =
                 totals.measures().stream().map(measure -> measure.column()).toList();
         Set<String> needed = new HashSet<>(totals.columnsOf(summed));
-        Recording.of(contract).ifPresent(run -> needed.add(run.time().column()));
+        needed.addAll(Recording.timeColumns(contract));
         contract.report().flatMap(report -> report.column("date")).ifPresent(needed::add);
         needed.addAll(contract.senders().columns());
         boolean mayFeedTotal = totals.form().isPresent()

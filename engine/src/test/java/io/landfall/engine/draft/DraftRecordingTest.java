@@ -12,6 +12,7 @@ import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.recording.TimeBase.Unit;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.inspection.InspectContent;
+import io.landfall.engine.layout.Reading;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.BytesOriginal;
@@ -234,6 +235,20 @@ class DraftRecordingTest {
         assertThat(contract.evaluation().formulaOf("time")).contains("TIME([" + parts.replace(",", "], [") + "])");
         assertThat(run.plots()).containsExactly("probe");
         assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void readsPartsOfATimeWithZerosInFrontAndAsksAboutAMissingOne() throws IOException {
+        String log = table("Hour,Minute,Second,Probe", row -> clock(row).replace(':', ',') + "," + wave(row));
+        DatasetContract contract = draft(log);
+
+        assertThat(Reading.of(contract, log).rows())
+                .hasSize(60)
+                .last()
+                .asString()
+                .endsWith("|00:00:49");
+        assertThat(Reading.question(contract, log.replace("Hour", "Std")).kind())
+                .isEqualTo(Question.Kind.COLUMN);
     }
 
     @Test

@@ -80,6 +80,13 @@ public record Recording(TimeBase time, Optional<String> phase, List<Column> chan
                 .map(name -> timeIn(contract, name, date));
     }
 
+    /** The column of a recording's time, and those that it is computed from; none for a table. */
+    public static List<String> timeColumns(DatasetContract contract) {
+        return of(contract).stream()
+                .flatMap(run -> contract.evaluation().withInputs(run.time().column()).stream())
+                .toList();
+    }
+
     /** A column that only SQL adds is taken for timestamps, and numbers without a unit of time for seconds. */
     private static TimeBase timeIn(DatasetContract contract, String name, Optional<String> date) {
         int index = contract.indexOf(name);

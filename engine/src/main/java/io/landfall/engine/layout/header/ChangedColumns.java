@@ -60,10 +60,10 @@ final class ChangedColumns {
         this.stored = stored;
         this.isRun = DoubtPolicy.of(contract).grows()
                 && missing.stream().noneMatch(this::isMandatory)
-                && Recording.of(contract)
-                        .filter(run ->
-                                !missing.contains(contract.indexOf(run.time().column())))
-                        .isPresent();
+                && Recording.of(contract).isPresent()
+                && Recording.timeColumns(contract).stream()
+                        .map(contract::indexOf)
+                        .noneMatch(missing::contains);
         List<Field> before = IntStream.range(0, contract.columns().size())
                 .mapToObj(column -> missing.contains(column) ? asStored(column) : common(column))
                 .toList();
