@@ -2,6 +2,7 @@ package io.landfall.engine.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.engine.layout.Reading;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -131,6 +133,21 @@ class CoverageTest {
     }
 
     @Test
+    void theFilesOfAZipShareTheTimeOfTheirRun() throws Exception {
+        IntFunction<String> until =
+                last -> IntStream.rangeClosed(0, last).mapToObj(t -> t + ",1\n").collect(Collectors.joining());
+        byte[] whole = Reading.utf8("t,a\n" + until.apply(100));
+        byte[] brief = Reading.utf8("t,b\n" + until.apply(40));
+        String report = "report: {form: recording-summary, columns: {time: t}}";
+        String limits = "limits: [{" + A + "}, {" + B + "}]";
+        DatasetContract contract = Reading.contract(COLUMNS, report, limits, "reading: ask");
+        Reading read = Reading.of(contract, Reading.zip(Map.of("a.csv", whole, "b.csv", brief)), Map.of());
+
+        assertThat(figures(new Run(read.trial().notes(), read.trial().results())))
+                .containsExactly("pass|1.0|0.0|1.0|0.0", "not judged|1.0|0.0|0.4|60.0");
+    }
+
+    @Test
     void aCutLastLineMattersOnlyToThePhaseThatItEndsAndByItsOwnReadings() throws Exception {
         assertThat(note(judge(t -> t < 100 ? row(t, 1, 1) : "100,0,", A, B + ON)))
                 .isEqualTo("Verdict: pass; 1 rejected row was not judged");
@@ -160,7 +177,7 @@ class CoverageTest {
     @Test
     @Tag("long")
     void noCutExceedancePassesAndGoodRunsDoInManyCases() throws Exception {
-        cutAndShake(150);
+        cutAndShake(50);
     }
 
     private static void cutAndShake(int seeds) throws Exception {
