@@ -15,7 +15,7 @@
 @param int next
 @param Optional<Dataset> only
 @param List<Dataset> datasets
-@template.layout(texts = texts, person = person, title = texts.get("reports"), content = @`
+@template.layout(texts = texts, person = person, title = texts.get("reports"), assets = List.of("forms.js", "forms.css"), content = @`
   !{String name = only.map(Dataset::dataset).orElse("");}
   @if(only.isPresent())
     @template.dataset.tabs(texts = texts, dataset = name, title = only.get().title().isEmpty() ? name : only.get().title(), current = "reports")
@@ -44,8 +44,11 @@
   @if(only.isPresent())
     <p class="actions">
       <a class="button senders" href="/datasets/${name}/builder">${texts.get("forms.build")}</a>
+      @template.forms.upload(texts = texts, dataset = name)
+      <a class="button" href="/datasets/${name}/marks">${texts.get("forms.marks")}</a>
       <a class="button" href="/datasets/${name}/forms">${texts.get("forms.page")}</a>
     </p>
+    <div data-load="/datasets/${name}/marks/mistakes"></div>
   @endif
   @if(reports.isEmpty() && waiting.isEmpty())
     <p class="empty">${texts.get("no-reports")}</p>

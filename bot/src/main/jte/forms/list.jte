@@ -5,11 +5,13 @@
 @import io.landfall.contract.form.saved.FormArchive
 @import io.landfall.contract.form.saved.FormVersion
 @import java.util.List
+@import java.util.Optional
 @param Texts texts
 @param Person person
 @param DatasetContract contract
 @param List<List<FormVersion>> forms
 @param List<String> installed
+@param Optional<FormVersion> report
 @param String unused
 !{String home = "/datasets/" + contract.dataset();}
 @template.layout(texts = texts, person = person, title = texts.get("forms.page"), assets = List.of("forms.js", "editor.css", "forms.css"), content = @`
@@ -17,22 +19,28 @@
   <h1>${texts.get("forms.page")}</h1>
   <p class="actions senders">
     <a class="button main" href="${home}/builder">${texts.get("forms.build")}</a>
+    @template.forms.upload(texts = texts, dataset = contract.dataset())
+    <a class="button" href="${home}/marks">${texts.get("forms.marks")}</a>
     <label class="button admins">${texts.get("forms.upload-new")}<input type="file" accept=".zip" data-form="${home}/forms/${unused}" data-wait="${texts.get("forms.checking")}"></label>
   </p>
   <p class="hint senders">${texts.get("forms.intro")}</p>
+  <div data-load="${home}/marks/mistakes"></div>
   @for(List<FormVersion> versions : forms)
     !{FormVersion form = versions.get(0); String address = home + "/forms/" + form.form();}
     <section class="box saved" data-key="${form.form()}">
       <h2><bdi>${form.title()}</bdi> <small>${form.form()}</small></h2>
       @if(form.exists())
-        <p>${ScheduleFields.describe(form.schedule(), texts)}</p>
+        !{boolean isReport = report.equals(Optional.of(form));}
+        @if(isReport)<p>${texts.get("forms.is-report")}</p>@endif
+        @if(!isReport || !form.schedule().cron().isEmpty())<p>${ScheduleFields.describe(form.schedule(), texts)}</p>@endif
         <div class="actions">
           <form data-send="${address}/make" data-then="/reports"><button class="main">${texts.get("forms.make")}</button></form>
+          <a class="button" href="${address}/pages">${texts.get("forms.pages")}</a>
           <a class="button senders" href="${address}">${texts.get("forms.change")}</a>
           @for(String file : form.files().stream().filter(FormArchive::isTemplate).toList())
             <a class="button" href="${address}/${form.number()}/${file}">${texts.get("forms.download", file)}</a>
           @endfor
-          <label class="button senders">${texts.get("forms.upload")}<input type="file" accept=".docx,.xlsx,.zip" data-form="${address}" data-wait="${texts.get("forms.checking")}"></label>
+          <label class="button senders">${texts.get("forms.upload")}<input type="file" accept=".docx,.xlsx${form.hasOnlyMarks() ? "" : ",.zip"}" data-form="${address}" data-wait="${texts.get("forms.checking")}"></label>
           <button class="danger" data-post="${address}/remove" data-confirm="${texts.get("forms.sure")}">${texts.get("forms.remove")}</button>
         </div>
       @else

@@ -17,6 +17,7 @@ import io.landfall.bot.file.page.FilePages;
 import io.landfall.bot.file.page.SamplePages;
 import io.landfall.bot.form.BuilderPages;
 import io.landfall.bot.form.FormPages;
+import io.landfall.bot.form.MarkPages;
 import io.landfall.bot.formula.FormulaPages;
 import io.landfall.bot.history.HistoryPages;
 import io.landfall.bot.history.VersionActions;
@@ -66,7 +67,6 @@ final class WebFeatures {
     }
 
     List<WebFeature> all() {
-        FormStore forms = new FormStore(parts.hdfs);
         return List.of(
                 parts.accounts.pages(parts.webCommands, parts.datasets, parts.messages),
                 parts.changes,
@@ -115,17 +115,7 @@ final class WebFeatures {
                         parts.hdfs,
                         parts.reports,
                         parts.webCommands),
-                new FormPages(parts.datasets, forms, parts.hdfs, parts.webCommands, parts.clock),
-                new BuilderPages(
-                        parts.datasets,
-                        parts.hdfs,
-                        parts.database,
-                        parts.persons,
-                        parts.settings.rows(),
-                        parts.remarks,
-                        parts.webCommands,
-                        parts.mails.areOn(),
-                        parts.clock),
+                this::addForms,
                 new GridPages(parts.settings.rows(), parts.datasets, parts.remarks, parts.rowDownloads),
                 new TablePages(parts.settings.rows()),
                 new ReportPages(
@@ -144,6 +134,30 @@ final class WebFeatures {
                         parts.messages,
                         parts.mails,
                         parts.webCommands));
+    }
+
+    private void addForms(JavalinDefaultRoutingApi routes) {
+        List.of(
+                        new FormPages(
+                                parts.datasets, new FormStore(parts.hdfs), parts.hdfs, parts.webCommands, parts.clock),
+                        new MarkPages(
+                                parts.datasets,
+                                parts.hdfs,
+                                parts.histories,
+                                parts.settings.rows(),
+                                parts.database,
+                                parts.reports),
+                        new BuilderPages(
+                                parts.datasets,
+                                parts.hdfs,
+                                parts.database,
+                                parts.persons,
+                                parts.settings.rows(),
+                                parts.remarks,
+                                parts.webCommands,
+                                parts.mails.areOn(),
+                                parts.clock))
+                .forEach(pages -> pages.addTo(routes));
     }
 
     private void addHome(JavalinDefaultRoutingApi routes) {

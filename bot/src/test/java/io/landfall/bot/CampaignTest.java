@@ -137,6 +137,20 @@ class CampaignTest {
     }
 
     @Test
+    void listsTheMarksWithTheValuesOfTheNewestRun() throws Exception {
+        assertThat(text("/datasets/rig/marks"))
+                .contains(
+                        "{{file}} &lt;b&gt;{a,b}*.csv",
+                        "{{verdict}} fail",
+                        "{{[specimen]}} &lt;S-8&gt;",
+                        "{{limit verdict}} fail · pass",
+                        "{{limit measured [Force]}} 8 ",
+                        "{{MIN([Force])}} -1.5 ",
+                        "{{COUNT()}} 600 ",
+                        "{{chart [&lt;Oil&gt;]}}");
+    }
+
+    @Test
     void goesByEachKindOfTimeAlsoPastMidnight() throws Exception {
         Map<String, String> peaks = Map.of(
                 "t",

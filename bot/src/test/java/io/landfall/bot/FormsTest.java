@@ -14,6 +14,8 @@ import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.form.FormMistakes;
+import io.landfall.contract.message.Message;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -230,6 +232,26 @@ class FormsTest {
             browser.await(".saved", "Каждый месяц, 2-го числа, 01:00 Europe/Moscow");
             browser.await("summary").click();
             assertThat(PageFit.problems(browser, "forms")).isEmpty();
+
+            offices.hdfs.write(
+                    FormMistakes.path(Offices.DATASET),
+                    new FormMistakes("<b>Act", "web", List.of(Message.text("<i>{{x}}"))));
+            browser.driver().get(offices.address(Offices.PAGE + "/marks"));
+            browser.await("#mistakes", "<i>{{x}}");
+            browser.await("[data-key=FIGURES] dd", "190,3");
+            assertThat(PageFit.problems(browser, "marks")).isEmpty();
+            browser.await("[data-key=FIGURES] button", "{{СУММ(").click();
+            browser.await("#notice", "Метка скопирована");
+
+            browser.driver().get(offices.address(FORM + "/pages"));
+            Eventually.holds(() -> offices
+                    .lone
+                    .database
+                    .inTransaction(transaction ->
+                            transaction.query("select arguments from command_record", row -> row.getString(1)))
+                    .stream()
+                    .anyMatch(arguments -> arguments.contains("form=mine")));
+            assertThat(PageFit.problems(browser, "filled-pages")).isEmpty();
         }
     }
 }

@@ -14,6 +14,8 @@ import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.FormVersion.Step;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.form.FormMistakes;
+import io.landfall.contract.internal.form.MarkParser;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
@@ -21,9 +23,9 @@ import io.landfall.contract.text.UntrustedText;
 import io.landfall.report.FormTrial.Findings;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.Contracts;
-import io.landfall.report.job.ContractsInForce;
 import io.landfall.report.job.OpenForm;
 import io.landfall.report.ledger.HadoopFiles;
+import io.landfall.report.marks.MarkedForm;
 import io.landfall.report.plan.PlanForm;
 import io.landfall.report.service.FormCommands;
 import io.landfall.report.spark.SharedSparkSession;
@@ -95,6 +97,7 @@ final class SaveForms implements FormCommands {
         if (repeated.isPresent()) {
             return result(repeated.get());
         }
+        files().delete(new Path(root, FormMistakes.path(contract.dataset())), false);
         Optional<FormVersion> restored = request.find(Argument.VERSION)
                 .map(number -> versions.stream()
                         .filter(version -> version.number() == number)
@@ -125,13 +128,13 @@ final class SaveForms implements FormCommands {
                 sees(request, content.step(), restored.or(() -> current)));
         List<String> warnings = content.step() == Step.REMOVED || content.step() == Step.SCHEDULED
                 ? List.of()
-                : check(content.archive(), name, contract);
+                : check(content.archive(), version, contract);
         if (!files().exists(new Path(root, FormStore.archivePath(version.archive())))) {
             write(FormStore.archivePath(version.archive()), zip);
         }
         write(FormStore.entryPath(store.log().size() + 1), Json.bytes(version));
         return warnings.isEmpty()
-                ? result(version)
+                ? withUnreadMarks(version, content.archive(), contract)
                 : Message.of("builder.doubtful").with("saved", result(version)).with("warnings", warnings);
     }
 
@@ -178,6 +181,11 @@ final class SaveForms implements FormCommands {
                 .read(FormStore.uploadPath(id))
                 .orElseThrow(() -> new FormRefusedException(Message.of("builder.upload-gone"))));
         UploadedTemplates.check(upload);
+        if (upload.hasOnlyTemplates()
+                && upload.names().size() == 1
+                && known.map(form -> form.archive().hasOnlyTemplates()).orElse(true)) {
+            return new Content(Step.UPLOADED, title, upload, Optional.empty(), true);
+        }
         FormArchive whole = known.filter(any -> upload.hasOnlyTemplates())
                 .map(form -> form.archive().withTemplates(upload))
                 .orElse(upload);
@@ -193,10 +201,14 @@ final class SaveForms implements FormCommands {
     }
 
     /** Returns the warnings. The made-up rows are on HDFS, since Spark's workers may be on other hosts. */
-    private List<String> check(FormArchive archive, String name, DatasetContract contract) throws IOException {
+    private List<String> check(FormArchive archive, FormVersion version, DatasetContract contract) throws IOException {
+        if (version.hasOnlyMarks()) {
+            checkMarks(archive, version, contract);
+            return List.of();
+        }
         Path rows = new Path(root, ".form-check");
-        try (OpenForm open = OpenForm.unpack(archive, name)) {
-            Findings findings = trial(open, contract, rows);
+        try (OpenForm open = OpenForm.unpack(archive, version.form())) {
+            Findings findings = trial(open, version, contract, rows);
             if (!findings.mistakes().isEmpty()) {
                 throw new FormRefusedException(
                         Message.of("builder.mistakes").with("mistakes", first(findings.mistakes(), open)));
@@ -204,6 +216,49 @@ final class SaveForms implements FormCommands {
             return first(findings.warnings(), open);
         } finally {
             files().delete(rows, true);
+        }
+    }
+
+    private void checkMarks(FormArchive archive, FormVersion version, DatasetContract contract) throws IOException {
+        List<Message> mistakes;
+        TimeLimit time = new TimeLimit(spark.session(), TIMEOUT);
+        try (time) {
+            mistakes = new MarksTrial(spark.session(), root, new HadoopFiles(files(), root), installed, contract)
+                    .mistakes(archive, version);
+        } catch (Exception e) { // Spark also throws undeclared checked exceptions
+            time.explain(e);
+            throw e;
+        }
+        if (!mistakes.isEmpty()) {
+            write(
+                    FormMistakes.path(contract.dataset()),
+                    Json.bytes(new FormMistakes(version.title(), version.requestedBy(), mistakes)));
+            throw new FormRefusedException(Message.of("own-form.refused")
+                    .with("count", mistakes.size())
+                    .with("first", mistakes.get(0)));
+        }
+    }
+
+    /** A form with queries prints marks in people's words as text, which its author must learn. */
+    private static Message withUnreadMarks(FormVersion version, FormArchive archive, DatasetContract contract)
+            throws IOException {
+        if (version.step() != Step.UPLOADED || version.hasOnlyMarks()) {
+            return result(version);
+        }
+        try (OpenForm open = OpenForm.unpack(archive, version.form())) {
+            String template = archive.names().stream()
+                    .filter(FormArchive::isTemplate)
+                    .findFirst()
+                    .orElseThrow();
+            return new MarkedForm(
+                            open.read().folder().resolve(template),
+                            "",
+                            new MarkParser(contract, List.of(), any -> true))
+                    .firstInWords()
+                    .map(mark -> Message.of("own-form.not-read")
+                            .with("saved", result(version))
+                            .with("mark", mark))
+                    .orElse(result(version));
         }
     }
 
@@ -215,12 +270,12 @@ final class SaveForms implements FormCommands {
                 .toList();
     }
 
-    private Findings trial(OpenForm open, DatasetContract contract, Path rows) throws IOException {
+    private Findings trial(OpenForm open, FormVersion version, DatasetContract contract, Path rows) throws IOException {
         TimeLimit time = new TimeLimit(spark.session(), TIMEOUT);
         try (time) {
             FormFolder form = open.read();
             return new FormTrial(spark.session(), form, contract, OpenForm.binding(form, contract), "en")
-                    .run(rows, new ContractsInForce(new ContractStore(new HadoopFiles(files(), root))).all());
+                    .run(rows, OpenForm.readBy(version, new ContractStore(new HadoopFiles(files(), root))));
         } catch (InvalidFormException | ReportRefusedException e) {
             return new Findings(List.of(String.valueOf(e.getMessage())), List.of(), List.of(), false);
         } catch (Exception e) { // Spark also throws undeclared checked exceptions

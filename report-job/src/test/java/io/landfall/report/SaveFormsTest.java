@@ -232,9 +232,11 @@ class SaveFormsTest {
     @Test
     void anOwnTemplateOfTheContractsFormIsUsedInEachLanguage() throws IOException {
         sales.contract(OfficeSales.CONTRACT.replace("language: en", "language: ru"));
-        execute(uploading(Map.of("template.docx", template("{{sums.total}}"))).with(Argument.FORM, "table-totals"));
+        assertThat(execute(uploading(Map.of("template.docx", template("{{sums.total}} {{period}}")))
+                        .with(Argument.FORM, "table-totals")))
+                .contains("{{period}}, stay as text");
         assertThat(sales.report(new ReportScope.PeriodReport("sales", Extent.ALL, "all")))
-                .startsWith("4 507,60");
+                .startsWith("4 507,60 {{period}}");
     }
 
     @Test
@@ -245,7 +247,8 @@ class SaveFormsTest {
         refused(uploading(form(sql, template("5 rows"))), "not a finished report");
         refused(uploading(form(sql, template("{{a.n}}", "logo.png"))), "break the link");
         refused(uploading(form(sql, new byte[] {1, 2, 3})), "no document of Word or Excel");
-        refused(uploading(Map.of("template.docx", template("{{a.n}}"))), "needs form.yaml");
+        refused(uploading(Map.of("template.docx", template("{{a.n}}"))), "{{a.n}} – There is no such mark");
+        refused(uploading(Map.of("template.docx", template("{{a.n}}"), "a.sql", new byte[0])), "needs form.yaml");
         refused(FORM.with(Argument.VERSION, 7), "no such version");
         refused(FORM.with(Argument.PLAN, "{"), "not possible for plan");
         refused(

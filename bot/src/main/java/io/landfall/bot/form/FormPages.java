@@ -52,6 +52,7 @@ public final class FormPages implements WebFeature {
         routes.get(FormRoutes.FORMS, this::list);
         routes.get(FormRoutes.FORM + "/{version}/{file}", this::download);
         routes.post(FormRoutes.FORM + "/upload", FormRoutes.refusing(this::upload));
+        routes.post(FormRoutes.MARKS + "/upload", FormRoutes.refusing(this::upload));
         routes.post(
                 FormRoutes.FORM + "/make",
                 context -> commands.answer(
@@ -95,6 +96,8 @@ public final class FormPages implements WebFeature {
                         contract,
                         "installed",
                         installed,
+                        "report",
+                        forms.store().reportOf(contract.dataset()),
                         "unused",
                         FormRoutes.newName(),
                         "forms",

@@ -24,24 +24,33 @@ import java.util.UUID;
 record FormRoutes(Datasets datasets, FormStore store) {
     static final String FORMS = "/datasets/{dataset}/forms";
     static final String FORM = FORMS + "/{form}";
+    static final String MARKS = "/datasets/{dataset}/marks";
 
     DatasetContract contract(Context context) {
         return datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
     }
 
     Optional<FormVersion> inForce(Context context) throws IOException {
-        return store.inForce(contract(context).dataset(), context.pathParam("form"));
+        return store.inForce(contract(context).dataset(), name(context));
     }
 
     /** Begins the command that changes the form. */
     Request change(Context context) {
-        String form = Optional.of(context.pathParam("form"))
-                .filter(Argument.FORM::accepts)
-                .orElseThrow(NotFoundResponse::new);
+        String form = Optional.of(name(context)).filter(Argument.FORM::accepts).orElseThrow(NotFoundResponse::new);
         Request request =
                 Verb.FORM.with(Argument.DATASET, contract(context).dataset()).with(Argument.FORM, form);
         Person author = Visitors.of(context);
         return author.seesAll() ? request : request.with(Argument.SEES, String.join(",", author.datasets()));
+    }
+
+    /** The form in the address. Without one, an uploaded file's name chooses it, so that a corrected file is the next version. */
+    static String name(Context context) {
+        return context.pathParamMap()
+                .getOrDefault(
+                        "form",
+                        "own-"
+                                + FileRef.idOf("form", String.valueOf(context.queryParam("file")))
+                                        .substring(0, 8));
     }
 
     static String newId() {

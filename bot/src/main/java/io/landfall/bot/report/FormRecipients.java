@@ -40,7 +40,7 @@ public final class FormRecipients {
     public Recipients of(Transaction transaction, EventData.ReportReady report) {
         String command = report.commandId().orElse("");
         if (!command.startsWith(FormSchedule.COMMAND_PREFIX)) {
-            return command.startsWith(WebCommands.ID_PREFIX) && !isOfContract(report)
+            return command.startsWith(WebCommands.ID_PREFIX) && report.file().isEmpty() && !isOfContract(report)
                     ? new Recipients(false, List.of(), List.of())
                     : SUBSCRIBERS;
         }

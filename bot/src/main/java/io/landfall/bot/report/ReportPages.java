@@ -105,7 +105,7 @@ public final class ReportPages implements WebFeature {
 
     private void request(Context context) throws IOException, InterruptedException {
         Map<String, String> arguments = new TreeMap<>();
-        for (String name : List.of("dataset", "from", "to", "files")) {
+        for (String name : List.of("dataset", "from", "to", "files", "versions", "form")) {
             Optional.ofNullable(context.formParam(name))
                     .filter(value -> !value.isBlank())
                     .ifPresent(value -> arguments.put(name, value));

@@ -4,7 +4,29 @@ document.addEventListener("change", async ({ target }) => {
   const file = target.dataset.form && target.files[0];
   if (file) {
     tell(target.dataset.wait);
-    await send(target, [target], `${target.dataset.form}/upload?${new URLSearchParams({ file: file.name })}`, file);
+    const query = new URLSearchParams({ file: file.name });
+    if (!target.accept.includes(".zip")) { // the check of a form with queries may have warnings to read
+      target.dataset.then = `${target.dataset.form}/pages?${query}`;
+    }
+    await send(target, [target], `${target.dataset.form}/upload?${query}`, file);
     target.value = ""; // the same file may be chosen again
   }
 });
+
+// A click copies a mark as plain text, so that it takes the font of the form. navigator.clipboard needs HTTPS.
+document.addEventListener("click", ({ target }) => {
+  if (target.matches(".form-marks button")) {
+    getSelection().selectAllChildren(target);
+    document.addEventListener("copy", (event) => {
+      event.clipboardData.setData("text/plain", target.textContent);
+      event.preventDefault();
+      tell(target.dataset.copied);
+    }, { once: true });
+    document.execCommand("copy");
+  }
+});
+
+if (document.getElementById("fill") && !document.getElementById("filled")) {
+  tell(document.getElementById("fill").dataset.wait);
+  document.getElementById("fill").requestSubmit();
+}

@@ -9,11 +9,15 @@ import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.form.MarkParser;
 import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.store.ContractStore;
+import io.landfall.report.marks.MarkedForm;
 import io.landfall.report.plan.PlanQueries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +32,8 @@ public final class OpenForm implements AutoCloseable {
     private final Path parent;
     private final String name;
     private final boolean isTemporary;
+    private Optional<MarkedForm> marks = Optional.empty();
+    private Optional<FormFolder> marked = Optional.empty();
 
     private OpenForm(Path parent, String name, boolean isTemporary) {
         this.parent = parent;
@@ -37,18 +43,66 @@ public final class OpenForm implements AutoCloseable {
 
     /** A version of a dataset's saved form, or else the installation's form of this name. */
     static OpenForm find(
-            FormStore saved, Optional<FormVersion> version, Path installed, DatasetContract contract, String name)
+            FormStore saved,
+            ContractStore contracts,
+            Optional<FormVersion> version,
+            Path installed,
+            DatasetContract contract,
+            String name)
             throws IOException {
         if (version.isEmpty()) {
             return new OpenForm(installed, name, false);
         }
         FormArchive archive = saved.archive(version.get());
+        if (version.get().hasOnlyMarks()) {
+            return withMarks(
+                    archive,
+                    version.get(),
+                    installed,
+                    new MarkParser(contract, readBy(version.get(), contracts), any -> true));
+        }
         return unpack(
                 version.get()
                         .plan()
                         .map(plan -> new PlanQueries(plan).renewed(archive))
                         .orElse(archive),
                 name);
+    }
+
+    /** The contracts in force that the marks of a form may read. */
+    public static List<DatasetContract> readBy(FormVersion form, ContractStore contracts) throws IOException {
+        return new ContractsInForce(contracts)
+                .all().stream().filter(other -> form.mayRead(other.dataset())).toList();
+    }
+
+    /** Unpacks a Word or Excel file alone, with the queries of the standard form, and reads its marks. */
+    public static OpenForm withMarks(FormArchive alone, FormVersion version, Path installed, MarkParser parser)
+            throws IOException {
+        String base = Recording.of(parser.contract()).isPresent() ? Recording.FORM : ReportBinding.TABLE_FORM;
+        FormArchive standard = FormArchive.read(FormFolder.read(installed, base).folder());
+        String uploaded = alone.names().get(0);
+        String template = "template" + uploaded.substring(uploaded.lastIndexOf('.'));
+        Map<String, byte[]> files =
+                new TreeMap<>(Map.of(template, alone.file(uploaded).orElseThrow()));
+        standard.names().stream()
+                .filter(name -> !FormArchive.isTemplate(name))
+                .forEach(name -> files.put(name, standard.file(name).orElseThrow()));
+        OpenForm form = unpack(new FormArchive(files), version.form());
+        try {
+            FormFolder asUploaded = form.read();
+            MarkedForm marks = new MarkedForm(asUploaded.folder().resolve(template), version.title(), parser);
+            form.marks = Optional.of(marks);
+            form.marked = Optional.of(marks.over(asUploaded));
+        } catch (IOException | RuntimeException e) {
+            form.close();
+            throw e;
+        }
+        return form;
+    }
+
+    /** Present if it is a Word or Excel file alone. */
+    public Optional<MarkedForm> marks() {
+        return marks;
     }
 
     /** Unpacks a form under a valid name. */
@@ -65,7 +119,7 @@ public final class OpenForm implements AutoCloseable {
 
     /** See {@link FormFolder#read}. */
     public FormFolder read() throws IOException {
-        return FormFolder.read(parent, name);
+        return marked.isPresent() ? marked.get() : FormFolder.read(parent, name);
     }
 
     /** A text without the path of the form's folder. */

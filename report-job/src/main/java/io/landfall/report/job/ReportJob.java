@@ -11,9 +11,11 @@ import io.landfall.contract.form.InvalidFormException;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ContractStore;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.ReportOutcome.Ready;
 import io.landfall.report.job.ReportOutcome.Refused;
@@ -24,6 +26,7 @@ import io.landfall.report.ledger.FollowedDataset;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.ledger.SealedParts;
 import io.landfall.report.ledger.SourceFile;
+import io.landfall.report.marks.MarkedForm;
 import io.landfall.report.outbox.Outbox;
 import io.landfall.report.outbox.ReportRecord;
 import io.landfall.report.pdf.LibreOffice;
@@ -119,10 +122,11 @@ public final class ReportJob implements AutoCloseable {
         try {
             DatasetContract contract = contracts.of(request.dataset());
             Basis basis = basis(request, contract);
-            try (OpenForm open = OpenForm.find(savedForms(), basis.saved(), forms, basis.contract(), basis.form())) {
+            try (OpenForm open = OpenForm.find(
+                    savedForms(), new ContractStore(hdfs()), basis.saved(), forms, basis.contract(), basis.form())) {
                 FormFolder form = open.read();
                 reportId = request.reportId(basis.form());
-                ReportOutcome outcome = make(request, reportId, basis, form);
+                ReportOutcome outcome = make(request, reportId, basis, form, open.marks());
                 if (outcome instanceof Superseded && request.command().isPresent()) {
                     throw FileRevisions.overtaken();
                 }
@@ -170,9 +174,14 @@ public final class ReportJob implements AutoCloseable {
         return new Basis(earlier.contract(original.get().contract()), form, saved, Optional.of(earlier), original);
     }
 
-    private static String formOf(ReportScope request, DatasetContract contract) {
+    /** An uploaded protocol is that of one run; several runs keep their summary. */
+    private String formOf(ReportScope request, DatasetContract contract) throws IOException {
         ReportBinding binding = contract.report().orElse(USUAL);
+        boolean isSummary =
+                Recording.of(contract).isPresent() && binding.period().isPresent() && !request.isOfOneFile();
+        Optional<FormVersion> own = isSummary ? Optional.empty() : savedForms().reportOf(contract.dataset());
         return request.form()
+                .or(() -> own.map(FormVersion::form))
                 .or(() -> binding.period().filter(any -> request.onFile().isEmpty()))
                 .orElse(binding.form());
     }
@@ -284,7 +293,9 @@ public final class ReportJob implements AutoCloseable {
         return new Refused(new ReportFailed(reportId, request.dataset(), file, message, request.command()));
     }
 
-    private ReportOutcome make(ReportScope request, String reportId, Basis basis, FormFolder form) throws IOException {
+    private ReportOutcome make(
+            ReportScope request, String reportId, Basis basis, FormFolder form, Optional<MarkedForm> marks)
+            throws IOException {
         DatasetContract contract = basis.contract();
         String ending = ending(request, reportId);
         Optional<ReportRecord> made = outbox.find(contract.dataset(), ending, reportId);
@@ -329,10 +340,13 @@ public final class ReportJob implements AutoCloseable {
                 basis,
                 basis.original().isPresent()
                         ? source.revised(basis.original().get().number(), Map.of())
-                        : FileRevisions.next(request, source, outbox));
+                        : FileRevisions.next(request, source, outbox),
+                marks);
     }
 
-    private Ready fill(ReportScope request, String reportId, Basis basis, ReportSource source) throws IOException {
+    private Ready fill(
+            ReportScope request, String reportId, Basis basis, ReportSource source, Optional<MarkedForm> marks)
+            throws IOException {
         long change = source.files().counted().change();
         boolean isRevision =
                 change > 0 && request.onFile().isEmpty() && request.change().isEmpty();
@@ -350,8 +364,11 @@ public final class ReportJob implements AutoCloseable {
         SparkSession session = spark.session();
         TimeLimit time = new TimeLimit(session, timeLimit);
         try (time) {
-            ReportRecord record =
-                    write(request, reportId, source, new FormQueries(session, new Path(root), source, moved));
+            FormQueries queries = new FormQueries(session, new Path(root), source, moved);
+            if (basis.saved().flatMap(FormVersion::sees).isPresent()) {
+                queries.useDatasets(OpenForm.readBy(basis.saved().orElseThrow(), new ContractStore(hdfs())));
+            }
+            ReportRecord record = write(request, reportId, source, queries, marks);
             ReportReady report = record.report();
             if (isRevision) {
                 revisions.add(new PeriodRevisions.Revision(
@@ -371,7 +388,8 @@ public final class ReportJob implements AutoCloseable {
         }
     }
 
-    private ReportRecord write(ReportScope request, String reportId, ReportSource source, FormQueries queries)
+    private ReportRecord write(
+            ReportScope request, String reportId, ReportSource source, FormQueries queries, Optional<MarkedForm> marks)
             throws IOException {
         WriteDocuments documents = new WriteDocuments(outbox, printer());
         ResultTable about = queries.result("report");
@@ -388,6 +406,7 @@ public final class ReportJob implements AutoCloseable {
         }
         String dataset = request.dataset();
         String baseName = baseName(request, reportId, from, to);
+        marks.ifPresent(form -> form.addResults(source, queries));
         List<Document> written;
         String title;
         String fileName;

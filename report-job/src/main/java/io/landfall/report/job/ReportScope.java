@@ -32,6 +32,16 @@ public sealed interface ReportScope {
         return Optional.empty();
     }
 
+    /** Whether one file is meant: by its seal, by its version, or by a pattern with only its name, as the page writes it. */
+    default boolean isOfOneFile() {
+        return onFile().isPresent()
+                || extent().versions().size() == 1
+                || (extent().versions().isEmpty()
+                        && extent().files()
+                                .filter(names -> names.matches("\\{(?:\\\\.|[^\\\\,*?])++"))
+                                .isPresent());
+    }
+
     /** What it covers. */
     Extent extent();
 

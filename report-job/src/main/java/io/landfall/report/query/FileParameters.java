@@ -1,6 +1,7 @@
 package io.landfall.report.query;
 
 import io.landfall.contract.event.ReportField;
+import io.landfall.contract.internal.form.MarkValues;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.report.ledger.SourceFile;
@@ -112,14 +113,8 @@ final class FileParameters {
         return fields;
     }
 
-    /** Numbers stay as they are written, since {@code 2.10} may be a version. */
     private String shown(String value) {
-        boolean isRussian = source.language().equals("ru");
-        return switch (value) {
-            case "true" -> isRussian ? "да" : "yes";
-            case "false" -> isRussian ? "нет" : "no";
-            default -> isRussian ? value.replaceFirst("^(\\d{4})-(0\\d|1[0-2])-([0-3]\\d)$", "$3.$2.$1") : value;
-        };
+        return MarkValues.written(value, source.language());
     }
 
     /** {@code list.crew.0.last_name} becomes {@code Crew 1, last name}. */

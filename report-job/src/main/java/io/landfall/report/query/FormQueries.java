@@ -14,6 +14,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ public final class FormQueries implements Results {
     private final Map<String, Dataset<Row>> views = new HashMap<>();
     private final Map<String, ResultTable> results = new HashMap<>();
     private Optional<List<DatasetContract>> givenDatasets = Optional.empty();
+    private final Map<String, ChartFile> addedCharts = new HashMap<>();
+    private final Set<String> chartsWithoutTime = new HashSet<>();
+    private final Set<Message> addedRemarks = new LinkedHashSet<>();
 
     /**
      * Prepares the queries of a report.
@@ -151,6 +155,32 @@ public final class FormQueries implements Results {
         givenDatasets = Optional.of(contracts);
     }
 
+    @Override
+    public boolean isOverTime(String chart) {
+        return !chartsWithoutTime.contains(chart);
+    }
+
+    /** Adds a result that was calculated without a query. */
+    public synchronized void add(ResultTable result) {
+        results.put(result.name(), result);
+    }
+
+    void add(String name, ChartFile chart, boolean isOverTime) {
+        addedCharts.put(name, chart);
+        if (!isOverTime) {
+            chartsWithoutTime.add(name);
+        }
+    }
+
+    /** Adds a sentence to {@link #unreadRemarks}. */
+    public synchronized void addRemark(Message remark) {
+        addedRemarks.add(remark);
+    }
+
+    ReportRows rows() {
+        return tables.rows();
+    }
+
     /** Which rows the results so far depend on. */
     public synchronized Optional<Coverage> coverage() {
         return tables.coverage();
@@ -167,6 +197,7 @@ public final class FormQueries implements Results {
         if (Stream.of("files", "rejects", "warnings").noneMatch(views::containsKey)) {
             new ReportRemarks(source, List.of()).rejected().ifPresent(unread::add);
         }
+        unread.addAll(addedRemarks);
         return unread;
     }
 
@@ -206,7 +237,8 @@ public final class FormQueries implements Results {
 
     @Override
     public ChartFile chart(String name) {
-        ChartFile chart = source.form().file().charts().get(name);
+        ChartFile chart =
+                addedCharts.getOrDefault(name, source.form().file().charts().get(name));
         if (chart == null) {
             throw new ReportRefusedException(Message.of("report.unknown-chart")
                     .with("chart", name)

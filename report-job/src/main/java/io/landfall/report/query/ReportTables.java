@@ -148,7 +148,7 @@ final class ReportTables {
         return stored;
     }
 
-    private ReportRows rows() {
+    ReportRows rows() {
         if (reportRows == null) {
             reportRows = new ReportRows(stored(), source);
         }

@@ -13,6 +13,11 @@ public interface Results {
     /** What the form says of a chart. */
     ChartFile chart(String name);
 
+    /** False for a chart of one channel against another, whose points have thousandths of that other one for milliseconds. */
+    default boolean isOverTime(String chart) {
+        return true;
+    }
+
     /** False if the rows have only times of day or elapsed time, which then count from 1970-01-01. */
     default boolean hasDates() {
         return true;

@@ -39,7 +39,8 @@ public final class FormCharts {
     public Optional<Picture> draw(String name, Scope scope, double width) {
         ChartFile chart = results.chart(name);
         Clock undated = results.isElapsed() ? Clock.SECONDS : Clock.ELAPSED;
-        List<Chart> made = new ChartMaker(language, results.hasDates() ? Clock.CALENDAR : undated)
+        Clock clock = results.hasDates() ? Clock.CALENDAR : undated;
+        List<Chart> made = new ChartMaker(language, results.isOverTime(name) ? clock : Clock.SECONDS)
                 .make(name, chart, scope, text -> formats.fill(text, scope)).stream()
                         .filter(one -> !one.isEmpty())
                         .toList();

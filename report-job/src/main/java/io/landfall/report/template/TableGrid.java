@@ -42,6 +42,20 @@ final class TableGrid {
                 .toArray();
     }
 
+    /** That of a cell; by the grid if its own is automatic or a percentage. */
+    double width(Element cell) {
+        return property(cell, "tcPr", "tcW")
+                .filter(width -> Word.attribute(width, "type").matches("|dxa"))
+                .map(width -> Word.attribute(width, "w"))
+                .filter(width -> width.matches("\\d+(\\.\\d+)?"))
+                .map(Double::valueOf)
+                .orElseGet(() -> places().stream()
+                        .filter(place -> place.cell().equals(cell))
+                        .flatMapToDouble(place ->
+                                Arrays.stream(widths()).skip(place.first()).limit(place.columns()))
+                        .sum());
+    }
+
     void resize(double[] widths) {
         List<Element> columns = columns();
         for (int i = 0; i < widths.length; i++) {

@@ -26,6 +26,7 @@ public final class WordReport implements AutoCloseable {
     private static final int EMU_A_POINT = 12_700;
 
     private static final double CELL_MARGINS = 216;
+    private static final double USUAL_WIDTH = 9000;
     private static final String PICTURE = """
             <w:r xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"\
              xmlns:wp="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"\
@@ -189,13 +190,17 @@ public final class WordReport implements AutoCloseable {
     /** Width of the text around a paragraph, in twentieths of a point. */
     private double width(Element paragraph) {
         Element cell = Word.around(paragraph, "tc");
-        if (cell != null) {
-            for (Element given : Word.below(cell, "tcW")) {
-                return Double.parseDouble(Word.attribute(given, "w")) - CELL_MARGINS;
+        Element table = Word.around(paragraph, "tbl");
+        if (cell != null && table != null) {
+            double width = new TableGrid(table).width(cell);
+            if (width > CELL_MARGINS) {
+                return width - CELL_MARGINS;
             }
         }
         for (Element section : Word.below(file.body(), "sectPr")) {
-            if ((paragraph.compareDocumentPosition(section) & Node.DOCUMENT_POSITION_FOLLOWING) != 0) {
+            if ((paragraph.compareDocumentPosition(section) & Node.DOCUMENT_POSITION_FOLLOWING) != 0
+                    && !Word.below(section, "pgSz").isEmpty()
+                    && !Word.below(section, "pgMar").isEmpty()) {
                 Element page = Word.below(section, "pgSz").get(0);
                 Element margins = Word.below(section, "pgMar").get(0);
                 return Double.parseDouble(Word.attribute(page, "w"))
@@ -203,6 +208,6 @@ public final class WordReport implements AutoCloseable {
                         - Double.parseDouble(Word.attribute(margins, "right"));
             }
         }
-        throw new IllegalStateException("the template has no page size");
+        return USUAL_WIDTH;
     }
 }

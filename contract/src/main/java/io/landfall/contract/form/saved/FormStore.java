@@ -75,6 +75,22 @@ public final class FormStore {
         return versions(dataset, form).stream().reduce((older, newer) -> newer).filter(FormVersion::exists);
     }
 
+    /** The form that takes the place of the contract's: of those with only marks, the one that was uploaded or restored last. */
+    public Optional<FormVersion> reportOf(String dataset) throws IOException {
+        Map<String, FormVersion> forms = new LinkedHashMap<>();
+        for (FormVersion version : log()) {
+            if (version.dataset().equals(dataset)) {
+                if (version.step() != FormVersion.Step.SCHEDULED) {
+                    forms.remove(version.form());
+                }
+                forms.put(version.form(), version);
+            }
+        }
+        return forms.values().stream()
+                .filter(version -> version.exists() && version.hasOnlyMarks())
+                .reduce((older, newer) -> newer);
+    }
+
     /** The files of a version. */
     public FormArchive archive(FormVersion version) throws IOException {
         String path = archivePath(version.archive());

@@ -3,6 +3,7 @@ package io.landfall.job.control.janitor;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.deletion.Deletion;
+import io.landfall.contract.internal.form.FormMistakes;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.store.ApplyContracts;
@@ -50,6 +51,7 @@ final class EraseDatasets {
             "control/excused",
             "control/kept",
             "control/reports",
+            FormMistakes.FOLDER,
             "contracts");
 
     private final Hdfs hdfs;

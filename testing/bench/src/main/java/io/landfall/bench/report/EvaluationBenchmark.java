@@ -24,6 +24,7 @@ final class EvaluationBenchmark {
     private static final String JUDGED = "judged-runs";
     private static final int CHANNELS = 300;
     private static final double MAX_RATIO = 1.5;
+    private static final double MAX_MARKED_RATIO = 1.2;
     private static final double MAX_PREVIEW_SECONDS = 2;
 
     /** The least time to open the form and type a formula. */
@@ -91,6 +92,25 @@ final class EvaluationBenchmark {
         double ratio = say(terminal, "300 channels, judged:", judged).times(without);
         terminal.say(String.format(Locale.ROOT, "judged ÷ plain: %.2f ×; %s", ratio, limit(ratio, MAX_RATIO)));
         previews(runs, terminal);
+        marked(judged, terminal);
+    }
+
+    /** Further judged runs in an uploaded form, which has six charts like the standard one. */
+    private void marked(List<Times> standard, Terminal terminal) throws Exception {
+        landfall.uploadForm(JUDGED, ReportData.resource("marked.docx"));
+        List<Times> marked = new ArrayList<>();
+        for (int run = standard.size(); run < 2 * standard.size(); run++) {
+            marked.add(dropToDocx(JUDGED, run));
+        }
+        double ratio = afterSeal(marked).times(afterSeal(standard));
+        terminal.say("seal → DOCX: form with marks " + afterSeal(marked).seconds() + ", standard "
+                + afterSeal(standard).seconds());
+        terminal.say(String.format(Locale.ROOT, "marks ÷ standard: %.2f ×; %s", ratio, limit(ratio, MAX_MARKED_RATIO)));
+    }
+
+    private static Spread afterSeal(List<Times> runs) {
+        return Spread.of(
+                runs.stream().skip(1).map(run -> run.docx() - run.sealed()).toList());
     }
 
     /** As the page does: it previews a rule when it opens, and a formula waits for that answer. */

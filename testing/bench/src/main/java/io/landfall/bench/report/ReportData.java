@@ -52,7 +52,7 @@ final class ReportData {
 
     /** A query of the form {@code monthly}. */
     static String months() {
-        return new String(resource("months.sql"), StandardCharsets.UTF_8);
+        return new String(resource("monthly/months.sql"), StandardCharsets.UTF_8);
     }
 
     /** Writes contracts; returns their folder. */
@@ -88,7 +88,7 @@ final class ReportData {
         Path forms = folder.resolve("reports");
         Files.createDirectories(forms.resolve("monthly"));
         for (String name : List.of("form.yaml", "months.sql", "template.docx")) {
-            Files.write(forms.resolve("monthly").resolve(name), resource(name));
+            Files.write(forms.resolve("monthly").resolve(name), resource("monthly/" + name));
         }
         Path target = Files.createDirectories(forms.resolve("recording-summary"));
         try (var files = Files.list(ofTree.resolve("recording-summary"))) {
@@ -149,9 +149,8 @@ final class ReportData {
                 place, new CaseData.Contents(1, name, dataset, 1, files, bytes, (long) files * rowsAFile, Map.of()));
     }
 
-    private static byte[] resource(String name) {
-        try (InputStream stream =
-                Objects.requireNonNull(ReportData.class.getResourceAsStream("monthly/" + name), name)) {
+    static byte[] resource(String name) {
+        try (InputStream stream = Objects.requireNonNull(ReportData.class.getResourceAsStream(name), name)) {
             return stream.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -155,6 +155,10 @@ final class BenchSystem {
         system.webHdfs().download(path, copy);
     }
 
+    void write(String path, byte[] content) throws IOException, InterruptedException {
+        system.webHdfs().write(path, content);
+    }
+
     /** How often the job was started again because something failed. */
     Optional<String> lastFailure() throws IOException, InterruptedException {
         var job = system.job(line -> {}).current();

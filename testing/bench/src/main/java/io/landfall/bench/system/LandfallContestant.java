@@ -10,11 +10,14 @@ import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.measure.ProcessMeter;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.event.EventData.FileSealed;
+import io.landfall.contract.form.saved.FormArchive;
+import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.internal.cloud.Announcements;
 import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -406,6 +409,13 @@ public final class LandfallContestant implements Contestant {
     /** Asks for a report about some days, and waits until it is there. */
     public void report(String dataset, String from, String to) throws IOException, InterruptedException {
         commands.awaitDone(commands.send("report", dataset, Map.of("dataset", dataset, "from", from, "to", to)));
+    }
+
+    /** Makes a Word file with marks the report of a dataset, as an upload on the page does. */
+    public void uploadForm(String dataset, byte[] document) throws IOException, InterruptedException {
+        String id = FileRef.idOf(dataset, "marked");
+        system.write(FormStore.uploadPath(id), new FormArchive(Map.of("template.docx", document)).zip());
+        commands.awaitDone(commands.send("form", dataset, Map.of("dataset", dataset, "form", "marked", "upload", id)));
     }
 
     /** Previews another formula for a column, as the page does. Returns the seconds until its values are read. */

@@ -1,0 +1,18 @@
+@import io.landfall.bot.person.Person
+@import io.landfall.bot.text.Texts
+@import io.landfall.contract.internal.form.FormMistakes
+@import io.landfall.contract.message.Message
+@import java.util.Optional
+@param Texts texts
+@param Person person
+@param Optional<FormMistakes> refused
+@template.layout(texts = texts, person = person, title = texts.get("forms.marks"), content = @`
+  @if(refused.isPresent())
+    <section id="mistakes" class="box saved">
+      <h2>${texts.get("forms.mistakes", refused.get().title())}</h2>
+      <ol>
+        @for(Message mistake : refused.get().mistakes())<li>${texts.said(mistake)}</li>@endfor
+      </ol>
+    </section>
+  @endif
+`)

@@ -1,0 +1,252 @@
+package io.landfall.report.marks;
+
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.figure.FigureTable;
+import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.form.FormMark;
+import io.landfall.contract.internal.form.MarkValues;
+import io.landfall.contract.internal.form.MarkWord;
+import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
+import io.landfall.report.curated.CuratedRows;
+import io.landfall.report.ledger.SourceFile;
+import io.landfall.report.query.FormQueries;
+import io.landfall.report.query.ReportSource;
+import io.landfall.report.query.ResultTable;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+
+/** Calculates the values of a form's marks. All figures of a table are read together. */
+final class MarkResults {
+
+    /** The column of {@link MarkTable#ONCE} with the title of the document. */
+    static final String TITLE = "_title";
+
+    private static final String LINE_TO_WRITE_ON = "_".repeat(12);
+    private static final int MAX_FORMATTED_DECIMALS = 6;
+
+    private final ReportSource source;
+    private final FormQueries queries;
+    private final Predicate<WrittenMark> isUnrounded;
+    private final Map<String, LedgerEntry> files;
+    private final MarkValues values;
+
+    MarkResults(ReportSource source, FormQueries queries, Predicate<WrittenMark> isUnrounded) {
+        this.source = source;
+        this.queries = queries;
+        this.isUnrounded = isUnrounded;
+        this.files = source.sealed().stream().collect(Collectors.toMap(SourceFile::id, SourceFile::entry));
+        ResultTable about = queries.result("report");
+        Optional<Days> days = about.value(0, "from_day") instanceof LocalDate first
+                        && about.value(0, "to_day") instanceof LocalDate last
+                ? Optional.of(new Days(first, last))
+                : Optional.empty();
+        this.values = new MarkValues(
+                source.contract(),
+                source.language(),
+                days,
+                queries.view("run_verdicts").collectAsList().stream()
+                        .map(this::fileOf)
+                        .toList(),
+                () -> queries.view("run_limits").collectAsList().stream()
+                        .map(this::judged)
+                        .toList());
+    }
+
+    /** What the marks of one row show: some files, one limit, the keys of its groups, and the figures by their marks. */
+    private record Line(
+            MarkValues files, Map<MarkWord, Object> limit, Map<String, String> keys, Map<String, Value> figures) {}
+
+    void add(String title, List<MarkTable> tables) {
+        boolean isRecording = Recording.of(source.contract()).isPresent();
+        MarkWord subject =
+                values.files().size() == 1 && source.extent().files().isPresent() ? MarkWord.FILE : MarkWord.PERIOD;
+        String whole = title
+                + values.of(new FormMark.Fact(subject)).map(name -> ", " + name).orElse("");
+        for (MarkTable table : tables) {
+            List<Row> rows = new ArrayList<>();
+            for (Line line : lines(table)) {
+                Stream<?> cells = table.marks().stream()
+                        .map(mark -> value(mark, line, rows.size() + 1).orElse(null));
+                rows.add(
+                        RowFactory.create(Stream.concat(Stream.of(whole), cells).toArray()));
+            }
+            queries.add(new ResultTable(
+                    table.name(),
+                    Stream.concat(Stream.of(TITLE), table.marks().stream().map(WrittenMark::name))
+                            .toList(),
+                    rows));
+        }
+        if (isRecording) {
+            ResultTable summary = queries.result("run_summary");
+            Stream.of("outdated", "doubts")
+                    .flatMap(column -> Message.text(String.valueOf(summary.value(0, column))).ifAny().stream())
+                    .forEach(queries::addRemark);
+        }
+    }
+
+    private List<Line> lines(MarkTable table) {
+        if (table.isOfLimits()) {
+            return values.limits().get().stream()
+                    .map(limit -> new Line(values.ofFile(limit.file()), limit.values(), Map.of(), Map.of()))
+                    .toList();
+        }
+        Map<String, Figure> figures = new LinkedHashMap<>();
+        table.marks()
+                .forEach(mark -> mark.as(FormMark.Calculated.class)
+                        .forEach(calculated -> figures.put(mark.name(), calculated.figure())));
+        List<String> groups = table.groups();
+        if (groups.isEmpty()) {
+            List<Value> totals = figures.isEmpty()
+                    ? List.of()
+                    : queries.figures()
+                            .read(List.copyOf(figures.values()), groups)
+                            .total();
+            return List.of(new Line(values, Map.of(), Map.of(), paired(figures.keySet(), totals)));
+        }
+        figures.put(
+                "", Figure.parse("COUNT()", source.contract(), List.of())); // finds the groups of a row without figures
+        List<Line> lines = new ArrayList<>();
+        for (FigureTable.Line line :
+                queries.figures().read(List.copyOf(figures.values()), groups).by(groups)) {
+            Map<String, String> keys = paired(groups, line.keys());
+            String file = keys.get(FigureTable.FILE);
+            lines.add(new Line(
+                    file == null ? values : values.ofFile(file),
+                    Map.of(),
+                    keys,
+                    paired(figures.keySet(), line.values())));
+        }
+        if (groups.get(0).equals(FigureTable.FILE)) { // their keys are hashes
+            List<String> order =
+                    values.files().stream().map(file -> file.file().key()).toList();
+            lines.sort(Comparator.comparingInt(line -> order.indexOf(line.keys().get(FigureTable.FILE))));
+        }
+        return lines;
+    }
+
+    private static <T> Map<String, T> paired(Collection<String> names, List<T> values) {
+        Map<String, T> pairs = new HashMap<>();
+        names.forEach(name -> pairs.put(name, values.get(pairs.size())));
+        return pairs;
+    }
+
+    private Optional<?> value(WrittenMark mark, Line line, int number) {
+        FormMark meaning = mark.meaning().orElse(null);
+        if (meaning instanceof FormMark.Calculated) {
+            return figure(mark, line.figures().getOrDefault(mark.name(), Value.NONE));
+        }
+        if (meaning instanceof FormMark.EachLimit limit) {
+            return Optional.ofNullable(line.limit().get(limit.word()));
+        }
+        if (meaning instanceof FormMark.Each each) {
+            return Optional.of(values.nameOf(each.group(), line.keys().getOrDefault(each.group(), "")));
+        }
+        if (meaning instanceof FormMark.Fact fact && fact.word().field().isPresent()) {
+            return source.fields().stream()
+                    .filter(field -> field.name().equals(fact.word().field().get()))
+                    .map(field -> field.value().isEmpty() ? LINE_TO_WRITE_ON : field.value())
+                    .findFirst();
+        }
+        try {
+            return mark.is(MarkWord.ROW_NUMBER)
+                    ? Optional.of(number)
+                    : mark.meaning().flatMap(line.files()::of);
+        } catch (FormulaException e) { // two companions of a file differ in a parameter
+            return figure(mark, new Value.Missing(e.mistake().message()));
+        }
+    }
+
+    /** The reason why a figure has no value stands at the end of the document. */
+    private Optional<?> figure(WrittenMark mark, Value value) {
+        if (value instanceof Value.Number number) {
+            return Optional.of(isUnrounded.test(mark) ? number.value() : withItsDigits(number.shown()));
+        }
+        if (value instanceof Value.Missing missing && !value.equals(Value.NONE)) {
+            queries.addRemark(
+                    Message.of("own-form.no-value").with("mark", mark.inner()).with("reason", missing.why()));
+        }
+        return values.text(value);
+    }
+
+    /** The fillers take a number with many decimals for a quotient, and would round it again. */
+    private Object withItsDigits(BigDecimal number) {
+        return number.scale() <= MAX_FORMATTED_DECIMALS
+                ? number.setScale(Math.max(0, number.scale()))
+                : number.toPlainString().replace('.', source.language().equals("ru") ? ',' : '.');
+    }
+
+    private LedgerEntry fileOf(Row row) {
+        return Objects.requireNonNull(files.get(row.<String>getAs(CuratedRows.FILE_ID)));
+    }
+
+    /** From a row of {@code run_limits}. */
+    private MarkValues.Judged judged(Row limit) {
+        Map<MarkWord, Object> shown = new EnumMap<>(MarkWord.class);
+        shown.put(
+                MarkWord.LIMIT_QUANTITY,
+                (values.files().size() > 1 ? limit.getAs("file") + ": " : "") + limit.getAs("channel"));
+        shown.put(MarkWord.LIMIT_REQUIREMENT, limit.getAs("demand"));
+        shown.put(MarkWord.LIMIT_VERDICT, limit.getAs("shown"));
+        number(limit, "worst")
+                .ifPresent(worst -> shown.put(
+                        MarkWord.LIMIT_MEASURED,
+                        withItsDigits(worst.setScale(limit.<Integer>getAs("worst_digits"), RoundingMode.HALF_UP))));
+        number(limit, "measured_share")
+                .ifPresent(share -> shown.put(
+                        MarkWord.LIMIT_COVERAGE,
+                        Message.of("own-form.percent")
+                                .with("value", share.movePointRight(2))
+                                .in(source.language())));
+        number(limit, "longest_gap_s").ifPresent(gap -> shown.put(MarkWord.LIMIT_GAP, seconds(gap)));
+        Object time = limit.getAs("worst_at");
+        if (time != null) {
+            shown.put(
+                    MarkWord.LIMIT_TIME,
+                    queries.isElapsed() && time instanceof LocalDateTime at
+                            ? seconds(BigDecimal.valueOf(
+                                    ChronoUnit.MICROS.between(LocalDate.EPOCH.atStartOfDay(), at), 6))
+                            : time);
+        }
+        return new MarkValues.Judged(
+                fileOf(limit).file().key(),
+                limit.getAs("column_name"),
+                Objects.toString(limit.getAs("phase"), ""),
+                shown);
+    }
+
+    private static Optional<BigDecimal> number(Row row, String column) {
+        return Optional.ofNullable(row.<Double>getAs(column))
+                .map(value -> BigDecimal.valueOf(value).stripTrailingZeros());
+    }
+
+    private String seconds(BigDecimal value) {
+        return Message.of("own-form.seconds")
+                .with(
+                        "value",
+                        value.setScale(MAX_FORMATTED_DECIMALS, RoundingMode.HALF_UP)
+                                .stripTrailingZeros())
+                .in(source.language());
+    }
+}

@@ -1,0 +1,250 @@
+package io.landfall.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.form.saved.FormArchive;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.internal.form.FormMistakes;
+import io.landfall.contract.internal.verdict.ResultTable;
+import io.landfall.contract.internal.verdict.RunVerdict;
+import io.landfall.contract.internal.verdict.Verdict;
+import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ContractSet;
+import io.landfall.report.job.ReportOutcome;
+import io.landfall.report.job.ReportScope;
+import io.landfall.report.ledger.HadoopFiles;
+import io.landfall.report.query.Extent;
+import io.landfall.report.spark.TestSpark;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.apache.poi.xssf.usermodel.XSSFSheet;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.apache.poi.xwpf.usermodel.XWPFParagraph;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A Word or Excel file alone, from its upload to its reports. The figures are worked out by hand. */
+class OwnFormsTest {
+
+    private static final String UPLOAD = "0123456789abcdef";
+
+    @TempDir
+    private Path folder;
+
+    private int commands;
+
+    private String change(String dataset, UnaryOperator<Request> arguments) throws IOException {
+        Request request =
+                arguments.apply(Verb.FORM.with(Argument.DATASET, dataset).with(Argument.FORM, "mine"));
+        return new SaveForms(
+                        TestSpark.SPARK,
+                        folder.resolve("hdfs").toUri(),
+                        new ContractFolder(folder),
+                        Path.of("../reports"),
+                        Clock.systemUTC())
+                .execute("c" + ++commands, new Command("form", request.arguments(), "web"))
+                .english();
+    }
+
+    private void store(String path, byte[] content) throws IOException {
+        Path file = folder.resolve("hdfs").resolve(path);
+        Files.createDirectories(file.getParent());
+        Files.write(file, content);
+    }
+
+    private void upload(String dataset, FormArchive form, String sees) throws IOException {
+        store(FormStore.uploadPath(UPLOAD), form.zip());
+        change(
+                dataset,
+                request -> request.with(Argument.UPLOAD, UPLOAD)
+                        .with(Argument.TITLE, "{{a.b}}")
+                        .with(Argument.SEES, sees));
+    }
+
+    /** A line with bars is a table. Each character is a run of its own. */
+    private static FormArchive word(String... lines) throws IOException {
+        try (XWPFDocument document = new XWPFDocument()) {
+            document.createStyles();
+            for (String line : lines) {
+                String[] texts = line.split("\\|", -1);
+                List<XWPFParagraph> places = texts.length == 1
+                        ? List.of(document.createParagraph())
+                        : document.createTable(1, texts.length).getRow(0).getTableCells().stream()
+                                .map(cell -> cell.getParagraphs().get(0))
+                                .toList();
+                for (int i = 0; i < texts.length; i++) {
+                    for (String letter : texts[i].split("", -1)) {
+                        places.get(i).createRun().setText(letter);
+                    }
+                }
+            }
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            document.write(bytes);
+            return new FormArchive(Map.of("template.docx", bytes.toByteArray()));
+        }
+    }
+
+    private static FileRef run(TestRuns runs) throws IOException {
+        runs.declare(
+                """
+                {name: t, logicalType: integer}, {name: mode, logicalType: string}, {name: speed, logicalType: number},
+                {name: p, physicalName: 'Pressure (bar)', logicalType: number}""",
+                "columns: {time: t, phase: mode}",
+                "{property: landfall.limits, value: [{column: p, atMost: 30, phase: idle}, {column: p, atMost: 80}]}");
+        return runs.seal(
+                "a.csv",
+                Map.of("plan.date", "2026-02-03", "plan.serial", "0042", "plan.note", "{{report.title}} '"),
+                """
+                SELECT t::BIGINT AS t, mode, speed::DOUBLE AS speed, p::DOUBLE AS p
+                FROM (VALUES (0, 'idle', 5, 20), (1, 'idle', 7, 22.5), (2, 'load', 30, 82.5), (3, 'load', 20, 60)) r(t, mode, speed, p)""",
+                Map.of(ResultTable.LIMITS, """
+                        (number, column_name, at_most, phase, verdict, worst, worst_row, measured_share, longest_gap_s)
+                        VALUES (1, 'p', 30, 'idle', 'pass', 22.5, 2, 1, 0), (2, 'p', 80, NULL, 'fail', 82.5, 3, 0.75, 1.5)"""),
+                new RunVerdict(Verdict.FAIL, 1, Message.text("too high")).note());
+    }
+
+    @Test
+    void aProtocolIsTheReportOfEachRun() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        FileRef file = run(runs);
+        upload(
+                "rig",
+                word(
+                        "Pump {{[serial]}}, {{ Period }}: {{verdict}}, {{[note]}}, No. {{texts.report_no}}, {{aim}}",
+                        "{{row number}}|{{limit quantity}}|{{limit measured}}|{{limit time}}|{{limit coverage}}|{{limit gap}}|{{предел\u00a0оценка}}",
+                        "{{limit measured [Pressure] «idle»}}|{{MAX([Pressure]) – МАКС([Pressure]; [mode] = „idle“)}}|{{limit requirement [Pressure]}}",
+                        "{{each [mode]}}|{{MAX([speed])}}",
+                        "{{each file}}|{{[serial]}}|{{COUNT()}}",
+                        "{{chart [Pressure]}}",
+                        "Curve|{{график [Pressure] от [speed]}}"),
+                "rig");
+
+        Path report = runs.report(new ReportScope.FileReport(file));
+
+        assertThat(DocumentTexts.docx(report))
+                .containsExactly(
+                        "Pump 0042, 2026-02-03: fail, {{report.title}} ', No. ______, ____________",
+                        "1|Pressure (bar)|22.5|1 s|100 %|0 s|pass",
+                        "2|Pressure (bar)|82.5|2 s|75 %|1.5 s|fail",
+                        "22.5|60.0|at most 80",
+                        "idle|7",
+                        "load|30",
+                        "a.csv|0042|4",
+                        "",
+                        "Curve|");
+        assertThat(DocumentTexts.xlsx(TestRuns.workbook(report), "Chart data"))
+                .endsWith("0|20.0|5|20.0", "1|22.5|7|22.5", "2|82.5|30|82.5", "3|60.0|20|60.0");
+    }
+
+    @Test
+    void namesAllMistakesWithTheirPlacesAndTheNearestRightMarks() throws IOException {
+        run(new TestRuns(folder));
+        FormArchive form = word(
+                "{{serial}}",
+                "{{fields.note}}|{{MAX([Presure]) * 2}}|{{chart.Pressure}}",
+                "{{limit requirement}}|{{MAX([Pressure])}}",
+                "{{оценк}}",
+                "{{verdict}",
+                "{{limit measured}}",
+                "{{limit measured [Pressure] \"idl\"}}",
+                "{{#phases}}");
+
+        assertThatThrownBy(() -> upload("rig", form, "rig")).hasMessageContaining("11 mistakes");
+
+        assertThat(Json.read(Files.readAllBytes(folder.resolve("hdfs/" + FormMistakes.path("rig"))), FormMistakes.class)
+                        .mistakes())
+                .map(mistake -> mistake.english().replaceFirst("( \\(|:).*(right mark is|list of)", ""))
+                .containsExactly(
+                        "Paragraph 1 {{[serial]}}",
+                        "Table 1, row 1, cell 1 {{[note]}}",
+                        "Table 1, row 1, cell 2 {{MAX([Pressure]) * 2}}",
+                        "Table 1, row 1, cell 3 {{chart [Pressure]}}",
+                        "Table 2, row 1, cell 1 {{limit quantity}}",
+                        "Table 2, row 1, cell 2 {{limit measured}}",
+                        "Paragraph 2 {{оценка}}",
+                        "Paragraph 3 {{verdict}}",
+                        "Paragraph 4 marks",
+                        "Paragraph 5 {{limit measured [Pressure] \"idle\"}}",
+                        "Paragraph 6 marks");
+        assertThat(folder.resolve("hdfs/" + FormStore.entryPath(1))).doesNotExist();
+    }
+
+    @Test
+    void aWorkbookGetsARowForEachSenderAndItsFormulasFollow() throws IOException {
+        OfficeSales sales = new OfficeSales(folder);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (XSSFWorkbook book = new XSSFWorkbook()) {
+            XSSFSheet sheet = book.createSheet("A");
+            sheet.createRow(0).createCell(0).setCellValue("Продажи, {{период}}: {{СУММ([amount])}}");
+            sheet.createRow(1).createCell(0).setCellValue("{{каждый отправитель}}");
+            sheet.getRow(1).createCell(1).setCellValue("{{СУММ([amount]) / 1000}}");
+            sheet.createRow(2).createCell(1).setCellFormula("SUM(B2:B2)");
+            book.write(bytes);
+        }
+        upload("sales", new FormArchive(Map.of("template.xlsx", bytes.toByteArray())), "sales");
+
+        Path outbox = folder.resolve("outbox");
+        ReportOutcome.Ready made = (ReportOutcome.Ready) sales.warehouse()
+                .job(TestSpark.SPARK, folder, outbox)
+                .run(TestWarehouse.period(
+                        "sales",
+                        Optional.of(LocalDate.of(2026, 2, 1)),
+                        Optional.of(LocalDate.of(2026, 2, 28)),
+                        "february"));
+
+        assertThat(made.report().title()).isEqualTo("{{a.b}}, февраль 2026");
+        assertThat(DocumentTexts.xlsx(DocumentTexts.of(outbox, made, "xlsx"), "A"))
+                .startsWith("Продажи, февраль 2026: 2\u00a0000,10", "North|1.1001", "South|0.9", "2.0001");
+    }
+
+    @Test
+    void readsNoDatasetThatItsAuthorOrRestorerMayNotSee() throws IOException {
+        OfficeSales sales = new OfficeSales(folder);
+        run(new TestRuns(folder));
+        store(
+                Layout.contractSet(1),
+                Json.bytes(new ContractSet(
+                        1,
+                        Instant.EPOCH,
+                        "test",
+                        List.of(),
+                        Map.of("rig", new ContractFolder(folder).of("rig").sha256()),
+                        Optional.empty())));
+        FormArchive form = word("Peak {{MAX([Rig]![Pressure])}}");
+        FormStore forms = new FormStore(new HadoopFiles(
+                TestSpark.SPARK.files(folder.toUri()),
+                new org.apache.hadoop.fs.Path(folder.resolve("hdfs").toUri())));
+
+        assertThatThrownBy(() -> upload("sales", form, "sales")).hasMessageContaining("1 mistake");
+        upload("sales", form, "sales,rig");
+        change("sales", request -> request.with(Argument.REMOVE, true));
+        assertThatThrownBy(() -> change(
+                        "sales", request -> request.with(Argument.VERSION, 1).with(Argument.SEES, "sales")))
+                .hasMessageContaining("1 mistake");
+        assertThat(forms.reportOf("sales")).isEmpty();
+        change("sales", request -> request.with(Argument.VERSION, 1));
+
+        assertThat(forms.reportOf("sales").flatMap(FormVersion::sees)).contains(List.of("sales", "rig"));
+        assertThat(sales.report(new ReportScope.PeriodReport("sales", Extent.ALL, "all")))
+                .startsWith("Peak 82.5");
+    }
+}
