@@ -4,6 +4,7 @@
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.form.saved.FormArchive
 @import io.landfall.contract.form.saved.FormVersion
+@import io.landfall.contract.internal.figure.FormColumns
 @import java.util.List
 @import java.util.Optional
 @param Texts texts
@@ -37,6 +38,7 @@
           <form data-send="${address}/make" data-then="/reports"><button class="main">${texts.get("forms.make")}</button></form>
           <a class="button" href="${address}/pages">${texts.get("forms.pages")}</a>
           <a class="button senders" href="${address}">${texts.get("forms.change")}</a>
+          @if(form.files().contains(FormColumns.FILE))<a class="button senders" href="${address}/columns">${texts.get("forms.columns")}</a>@endif
           @for(String file : form.files().stream().filter(FormArchive::isTemplate).toList())
             <a class="button" href="${address}/${form.number()}/${file}">${texts.get("forms.download", file)}</a>
           @endfor

@@ -16,6 +16,7 @@ import io.landfall.bot.figure.FigurePages;
 import io.landfall.bot.file.page.FilePages;
 import io.landfall.bot.file.page.SamplePages;
 import io.landfall.bot.form.BuilderPages;
+import io.landfall.bot.form.ColumnPages;
 import io.landfall.bot.form.FormPages;
 import io.landfall.bot.form.MarkPages;
 import io.landfall.bot.formula.FormulaPages;
@@ -140,6 +141,7 @@ final class WebFeatures {
         List.of(
                         new FormPages(
                                 parts.datasets, new FormStore(parts.hdfs), parts.hdfs, parts.webCommands, parts.clock),
+                        new ColumnPages(parts.datasets, new FormStore(parts.hdfs), parts.hdfs, parts.webCommands),
                         new MarkPages(
                                 parts.datasets,
                                 parts.hdfs,

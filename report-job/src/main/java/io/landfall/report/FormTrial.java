@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.report.consolidation.Consolidation;
 import io.landfall.report.excel.ExcelTemplate;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.FilledForm;
@@ -96,7 +97,8 @@ final class FormTrial {
                     templateMistakes(warnings.isEmpty() || !assumed.values().isEmpty() ? queries : withoutRows));
             fits = mistakes.isEmpty();
         }
-        if (mistakes.isEmpty() && warnings.isEmpty()) {
+        // Made-up rows have no lines of a fixed form.
+        if (mistakes.isEmpty() && warnings.isEmpty() && !Consolidation.fills(form, language)) {
             for (String each : languages()) {
                 try (FilledForm filled = FilledForm.of(source(sample, each), queries)) {
                     filled.warning().ifPresent(risk -> risks.add(risk.in("en")));

@@ -118,7 +118,8 @@ final class PreviewForm implements Callable<Integer> {
                 Consumer<Path> done = path -> say(path + " after %.1f s".formatted((System.nanoTime() - begin) / 1e9));
                 String stem = target.toString().replaceFirst("\\.(docx|xlsx)$", "");
                 Path document = Path.of(stem + ".xlsx");
-                if (source.form().workbook(source.language()).isPresent()) {
+                if (filled.word().isEmpty()
+                        || source.form().workbook(source.language()).isPresent()) {
                     write(filled.workbook(), document);
                     done.accept(document);
                 }

@@ -14,13 +14,17 @@ import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.FormVersion.Step;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.figure.FormColumns;
 import io.landfall.contract.internal.form.FormMistakes;
 import io.landfall.contract.internal.form.MarkParser;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.report.FormTrial.Findings;
+import io.landfall.report.consolidation.EmptyWorkbook;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.Contracts;
 import io.landfall.report.job.OpenForm;
@@ -172,15 +176,37 @@ final class SaveForms implements FormCommands {
                     Step.COPIED, title, FormArchive.read(installed.resolve(name)), Optional.empty(), false));
         }
         return request.find(Argument.UPLOAD).isPresent()
-                ? uploaded(request.get(Argument.UPLOAD), title, known)
+                ? uploaded(request.get(Argument.UPLOAD), title, known, contract)
                 : known.orElseThrow(() -> unknown(name));
     }
 
-    private Content uploaded(String id, String title, Optional<Content> known) throws IOException {
+    private Content uploaded(String id, String title, Optional<Content> known, DatasetContract contract)
+            throws IOException {
         FormArchive upload = FormArchive.unzip(new HadoopFiles(files(), root)
                 .read(FormStore.uploadPath(id))
                 .orElseThrow(() -> new FormRefusedException(Message.of("builder.upload-gone"))));
-        UploadedTemplates.check(upload);
+
+        List<String> unmarked = UploadedTemplates.check(upload);
+        Optional<FormColumns> columns = known.map(Content::archive).flatMap(FormColumns::in);
+        if (unmarked.isEmpty()) {
+            // A template with marks takes nothing from an empty workbook.
+            return marked(upload, title, known.filter(any -> columns.isEmpty()));
+        }
+        FixedForm form = TotalRules.of(contract)
+                .form()
+                .filter(any -> unmarked.equals(List.of(EmptyWorkbook.FILE)))
+                .orElseThrow(() ->
+                        new FormRefusedException(Message.of("builder.no-marks").with("file", unmarked.get(0))));
+        String name = known.map(Content::title).orElse(title);
+        FormArchive saved = EmptyWorkbook.saved(
+                upload.file(EmptyWorkbook.FILE).orElseThrow(),
+                name,
+                form,
+                FormColumns.in(upload).or(() -> columns));
+        return new Content(Step.UPLOADED, name, saved, Optional.empty(), true);
+    }
+
+    private static Content marked(FormArchive upload, String title, Optional<Content> known) {
         if (upload.hasOnlyTemplates()
                 && upload.names().size() == 1
                 && known.map(form -> form.archive().hasOnlyTemplates()).orElse(true)) {

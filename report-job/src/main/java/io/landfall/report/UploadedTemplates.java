@@ -6,6 +6,8 @@ import io.landfall.contract.message.Message;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.ZipInputStream;
@@ -20,7 +22,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** Refuses templates that would make LibreOffice read other files or addresses, and finished reports in the place of templates. */
+/** Refuses templates that would make LibreOffice read other files or addresses. */
 final class UploadedTemplates {
     private static final long MAX_UNPACKED_BYTES = 50 << 20;
     private static final Pattern LINKING_FIELD =
@@ -28,11 +30,15 @@ final class UploadedTemplates {
 
     private UploadedTemplates() {}
 
-    static void check(FormArchive upload) {
+    /** Returns the names of those without marks: empty workbooks, or finished reports. */
+    static List<String> check(FormArchive upload) {
+        List<String> unmarked = new ArrayList<>();
         for (String name :
                 upload.names().stream().filter(FormArchive::isTemplate).toList()) {
             try {
-                check(name, upload.file(name).orElseThrow());
+                if (!check(name, upload.file(name).orElseThrow())) {
+                    unmarked.add(name);
+                }
             } catch (IOException
                     | SAXException
                     | InvalidFormatException
@@ -41,9 +47,12 @@ final class UploadedTemplates {
                 throw new FormRefusedException(Message.of("builder.unreadable").with("file", name), e);
             }
         }
+        return unmarked;
     }
 
-    private static void check(String name, byte[] template) throws IOException, SAXException, InvalidFormatException {
+    /** Returns whether it has marks. */
+    private static boolean check(String name, byte[] template)
+            throws IOException, SAXException, InvalidFormatException {
         limitSize(template);
         OPCPackage file = OPCPackage.open(new ByteArrayInputStream(template));
         try {
@@ -61,9 +70,7 @@ final class UploadedTemplates {
                             .isPresent();
                 }
             }
-            if (!hasMarks) {
-                throw new FormRefusedException(Message.of("builder.no-marks").with("file", name));
-            }
+            return hasMarks;
         } finally {
             file.revert();
         }

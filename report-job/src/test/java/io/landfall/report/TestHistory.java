@@ -28,6 +28,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A dataset of stock with a history that is written change by change, without the job's rules. */
 final class TestHistory {
@@ -57,6 +58,7 @@ final class TestHistory {
     private DatasetContract contract;
     private long number;
     private int rejected;
+    private UnaryOperator<LedgerEntry.Builder> amendment = UnaryOperator.identity();
 
     TestHistory(Path folder, String yaml) throws IOException {
         this.folder = folder;
@@ -82,6 +84,11 @@ final class TestHistory {
         rejected = rows;
     }
 
+    /** Adds to the entry of each later file. */
+    void amend(UnaryOperator<LedgerEntry.Builder> change) {
+        amendment = change;
+    }
+
     TestWarehouse warehouse() {
         return warehouse;
     }
@@ -101,7 +108,9 @@ final class TestHistory {
     /** Accepts the rows of a query. */
     Version accept(FileRef file, String sender, LocalDateTime booked, int rows, String query) throws IOException {
         String part = warehouse.part(file, 0, query);
-        LedgerEntry entry = LedgerEntry.of(UnitRef.of(file), file)
+
+        LedgerEntry entry = amendment
+                .apply(LedgerEntry.of(UnitRef.of(file), file))
                 .contract(contract.version(), contract.sha256())
                 .time(LedgerEntry.SEALED, booked.toInstant(ZoneOffset.UTC))
                 .ranges(List.of(new RangeResult(

@@ -112,6 +112,10 @@ public final class MarkPages implements WebFeature {
     private void pages(Context context) throws IOException {
         DatasetContract contract = forms.contract(context);
         FormVersion form = forms.inForce(context).orElseThrow(NotFoundResponse::new);
+        if (ColumnPages.awaitsChoice(form, forms.store())) {
+            context.redirect("/datasets/" + contract.dataset() + "/forms/" + form.form() + "/columns");
+            return;
+        }
         Optional<Reports.Made> newest =
                 database
                         .inTransaction(transaction -> reports.newest(transaction, contract.dataset(), 0, MAX_REPORTS))

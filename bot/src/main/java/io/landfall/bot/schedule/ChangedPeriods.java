@@ -37,7 +37,8 @@ final class ChangedPeriods {
         this.rules = TotalRules.of(contract);
         this.calendar = contract.arrival().deliveries().orElse(DeliveryRules.MONTHLY);
         this.hasDates = report.column("time").isPresent()
-                || report.period().orElse(report.form()).equals(ReportBinding.TABLE_FORM);
+                || Set.of(ReportBinding.TABLE_FORM, ReportBinding.CONSOLIDATED_FORM)
+                        .contains(report.period().orElse(report.form()));
     }
 
     /** Rows that expire are no news, and those of APIs and topics come by the hour. */

@@ -28,6 +28,9 @@ public record ReportBinding(
     /** The form that drafted contracts name for a table. */
     public static final String TABLE_FORM = "table-totals";
 
+    /** The form that drafted contracts name for a fixed form. */
+    public static final String CONSOLIDATED_FORM = "consolidated";
+
     /** The form of datasets whose contract names none. */
     public static final String QUALITY_FORM = "data-quality";
 

@@ -50,7 +50,8 @@ final class DatasetEdits {
         }
         if (!column.isEmpty()
                 && editor.property(root, REPORT) instanceof ObjectNode report
-                && report.path("form").asText().equals(ReportBinding.TABLE_FORM)) {
+                && List.of(ReportBinding.TABLE_FORM, ReportBinding.CONSOLIDATED_FORM)
+                        .contains(report.path("form").asText())) {
             report.withObjectProperty("columns").put("time", column);
         }
     }
@@ -106,6 +107,11 @@ final class DatasetEdits {
             }
         }
         editor.setProperty(root, FixedForm.PROPERTY, edit.isUnset() ? "" : value);
+        if (edit.isUnset()
+                && editor.property(root, REPORT) instanceof ObjectNode report
+                && report.path("form").asText().equals(ReportBinding.CONSOLIDATED_FORM)) {
+            report.put("form", ReportBinding.TABLE_FORM);
+        }
     }
 
     void reportLanguage(String language) {
@@ -189,7 +195,7 @@ final class DatasetEdits {
             editor.setProperty(root, OVERVIEW, overview);
         }
         JsonNode report = editor.property(root, REPORT);
-        if (List.of("table-summary", ReportBinding.TABLE_FORM)
+        if (List.of("table-summary", ReportBinding.TABLE_FORM, ReportBinding.CONSOLIDATED_FORM)
                         .contains(report.path("form").asText())
                 && report.path("columns") instanceof ObjectNode roles) {
             roles.removeIf(column -> dropped.containsKey(column.asText()));

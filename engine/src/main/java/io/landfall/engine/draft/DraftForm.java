@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
@@ -122,6 +123,9 @@ final class DraftForm {
             edits.add(Edit.of(name, Attribute.REQUIRED, false));
         }
         Edits.apply(edits, editor);
+        if (editor.property(editor.root(), "landfall.report") instanceof ObjectNode report) {
+            report.put("form", ReportBinding.CONSOLIDATED_FORM);
+        }
         addSenders();
         addPeriod();
         addTotals(figures, across);

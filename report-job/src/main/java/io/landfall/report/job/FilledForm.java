@@ -1,6 +1,7 @@
 package io.landfall.report.job;
 
 import io.landfall.contract.message.Message;
+import io.landfall.report.consolidation.Consolidation;
 import io.landfall.report.excel.ExcelReport;
 import io.landfall.report.outbox.Outbox;
 import io.landfall.report.pdf.LibreOffice;
@@ -39,6 +40,9 @@ public record FilledForm(
 
     static FilledForm of(ReportSource source, FormQueries queries, Optional<LibreOffice> office) throws IOException {
         String language = source.language();
+        if (Consolidation.fills(source.form(), language)) {
+            return consolidated(source, queries);
+        }
         Optional<Path> template = source.form().workbook(language);
         if (template.isEmpty()) {
             WordReport word = WordReport.of(source, queries);
@@ -70,6 +74,20 @@ public record FilledForm(
                 word,
                 target -> target.write(workbook),
                 excel.warning());
+    }
+
+    private static FilledForm consolidated(ReportSource source, FormQueries queries) throws IOException {
+        Consolidation consolidation = new Consolidation(source, queries);
+        String title = consolidation.title(Formats.of(source, queries)
+                .fill(source.form().file().title().in(source.language()), new Scope(queries::result)));
+        byte[] workbook = consolidation.workbook(title);
+        return new FilledForm(
+                title,
+                title.replace(":", ""),
+                source.language(),
+                Optional.empty(),
+                target -> target.write(workbook),
+                Optional.empty());
     }
 
     @Override

@@ -27,7 +27,8 @@ import org.apache.hadoop.fs.FileUtil;
 /** A form while it is used. A saved one is unpacked into a temporary folder, which closing removes. */
 public final class OpenForm implements AutoCloseable {
     /** These date their rows as all other totals of the dataset do. */
-    private static final Set<String> TOTAL_FORMS = Set.of(ReportBinding.TABLE_FORM, "table-statement", "table-summary");
+    private static final Set<String> TOTAL_FORMS =
+            Set.of(ReportBinding.TABLE_FORM, ReportBinding.CONSOLIDATED_FORM, "table-statement", "table-summary");
 
     private final Path parent;
     private final String name;
@@ -139,7 +140,8 @@ public final class OpenForm implements AutoCloseable {
         boolean keepsClock =
                 Recording.of(contract).isPresent() && form.file().columns().containsKey("date");
         if ((!keepsClock && declared.period().filter(form.name()::equals).isEmpty())
-                || form.name().equals(ReportBinding.TABLE_FORM)) {
+                || Set.of(ReportBinding.TABLE_FORM, ReportBinding.CONSOLIDATED_FORM)
+                        .contains(form.name())) {
             ReportPlan.timeOf(contract).ifPresent(time -> columns.put("time", time));
         }
         return FormCheck.known(

@@ -6,12 +6,16 @@ import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFile.Option;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.internal.figure.FigureSource;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.plan.PlanResult;
 import io.landfall.report.spark.FastDays;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -179,6 +183,17 @@ public final class FormQueries implements Results {
 
     ReportRows rows() {
         return tables.rows();
+    }
+
+    /** The days of its rows, which may be fewer than were asked for; empty if they have none. */
+    public synchronized Optional<Days> daysOfRows() {
+        List<LocalDate> days = source.hasTime() ? tables.present() : List.of();
+        return days.isEmpty() ? Optional.empty() : Optional.of(new Days(days.get(0), days.get(1)));
+    }
+
+    /** Where its files are stored. */
+    public HadoopFiles hdfs() throws IOException {
+        return tables.hdfs();
     }
 
     /** Which rows the results so far depend on. */

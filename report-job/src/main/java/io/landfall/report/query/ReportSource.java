@@ -254,7 +254,7 @@ public record ReportSource(
     }
 
     /** The contract that made the rows of a file; empty if it can't be read. */
-    Optional<DatasetContract> contractOf(SourceFile file) {
+    public Optional<DatasetContract> contractOf(SourceFile file) {
         String sha256 = file.entry().contractSha256();
         return sha256.equals(contract.sha256())
                 ? Optional.of(contract)

@@ -46,7 +46,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
@@ -127,11 +126,14 @@ final class ReportTables {
         return totals;
     }
 
+    HadoopFiles hdfs() throws IOException {
+        return new HadoopFiles(root.getFileSystem(spark.sparkContext().hadoopConfiguration()), root);
+    }
+
     private ExcusedPeriods excused() {
         String path = ExcusedPeriods.path(source.contract().dataset());
         try {
-            return ExcusedPeriods.of(
-                    new HadoopFiles(root.getFileSystem(spark.sparkContext().hadoopConfiguration()), root).read(path));
+            return ExcusedPeriods.of(hdfs().read(path));
         } catch (IOException e) {
             throw new UncheckedIOException(path + " can't be read", e);
         }
@@ -330,8 +332,8 @@ final class ReportTables {
         }
 
         try {
-            FileSystem files = root.getFileSystem(spark.sparkContext().hadoopConfiguration());
-            List<ArrivedFile> arrivals = Arrivals.of(new Ledger(new HadoopFiles(files, root)), source.files());
+
+            List<ArrivedFile> arrivals = Arrivals.of(new Ledger(hdfs()), source.files());
             return table(
                     ExpectedRows.COLUMNS,
                     new ExpectedRows(rules.get(), arrivals, source.hasTime()).of(days.get(0), days.get(1), excused()));
@@ -380,8 +382,8 @@ final class ReportTables {
                 : List.of(extent.from().orElse(present.get(0)), extent.to().orElse(present.get(1)));
     }
 
-    /** The first and the last day of the rows, or of the files if rows have no time. */
-    private List<LocalDate> present() {
+    /** The first and the last day of the rows, or of the files if rows have no time. A fixed form has its whole period. */
+    List<LocalDate> present() {
         if (source.hasTime()) {
             Row days = rows().withAllSnapshots()
                     .agg(min(col(TIME)).cast("date"), max(col(TIME)).cast("date"), count(lit(1)))
@@ -390,7 +392,9 @@ final class ReportTables {
                 return List.of();
             }
             if (!days.isNullAt(0)) {
-                return List.of(days.getLocalDate(0), days.getLocalDate(1));
+                LocalDate first = days.getLocalDate(0);
+                return List.of(
+                        source.rules().form().map(form -> form.firstDay(first)).orElse(first), days.getLocalDate(1));
             }
         }
         List<LocalDate> sealed = source.entries().stream()

@@ -27,7 +27,7 @@ public final class FormArchive {
 
     private static final int MAX_ENTRIES = 300;
     private static final Pattern TEMPLATE = Pattern.compile("template(\\.[a-z]{2})?\\.(docx|xlsx)");
-    private static final Pattern OTHER = Pattern.compile("form\\.yaml|plan\\.json|[A-Za-z_]\\w{0,63}\\.sql");
+    private static final Pattern OTHER = Pattern.compile("form\\.yaml|(plan|columns)\\.json|[A-Za-z_]\\w{0,63}\\.sql");
 
     /** What editors and file managers leave in a folder. */
     private static final Pattern LITTER = Pattern.compile("|[~.].*|Thumbs\\.db|desktop\\.ini");

@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.summary;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -78,6 +79,11 @@ public record FixedForm(
             return "first";
         }
         return takesLast(line) ? "last" : "sum";
+    }
+
+    /** The first day of the period of a form that has this date. */
+    public LocalDate firstDay(LocalDate date) {
+        return months == 0 ? date : date.withDayOfMonth(1).minusMonths(months - 1L);
     }
 
     /** The lines of all its lists, each once. */

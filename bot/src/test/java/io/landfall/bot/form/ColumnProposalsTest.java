@@ -1,0 +1,53 @@
+package io.landfall.bot.form;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.figure.FormColumns;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ColumnProposalsTest {
+    private static final ColumnProposals PROPOSALS = new ColumnProposals(
+            form("costs", "Затраты", "План месяц", "Факт месяц", "План с начала года", "Факт с начала года"),
+            List.of(form("plan", "Годовой план", "Запад", "Восток", "Всего")));
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Фактически, тыс. руб. | false | SUM([Факт месяц])
+            С начала года: план   | false | SUM([План с начала года])
+            План на год           | false | SUM([Годовой план]![Всего])
+            Отклонение от плана   | false | SUM([Факт месяц]) - SUM([План месяц])
+            Откл., %              | true  | (SUM([Факт месяц]) / SUM([План месяц]) - 1)
+            % выполнения          | false | SUM([Факт месяц]) / SUM([План месяц]) * 100
+            % годового плана      | true  | SUM([Факт с начала года]) / SUM([Годовой план]![Всего])
+            Факт прошлого года    | false | ''
+            С начала года         | false | ''
+            """)
+    void proposesAFigureOnlyIfOneFitsAllWords(String head, boolean showsPercent, String figure) {
+        assertThat(PROPOSALS.of(new FormColumns.Choice(1, head, showsPercent, false, "")))
+                .isEqualTo(figure);
+    }
+
+    private static DatasetContract form(String name, String title, String... columns) {
+        String numbers = IntStream.range(0, columns.length)
+                .mapToObj(i -> "{name: n%d, physicalName: %s, logicalType: number}".formatted(i, columns[i]))
+                .collect(Collectors.joining(", "));
+        return ContractReader.read(
+                name + ".odcs.yaml", """
+                apiVersion: v3.1.0
+                kind: DataContract
+                id: %s
+                name: %s
+                version: 1.0.0
+                status: active
+                schema: [{name: rows, properties: [{name: item, logicalType: string}, %s]}]
+                customProperties: [{property: landfall.fixedForm, value: {by: [item]}}]
+                """.formatted(name, title, numbers).getBytes(StandardCharsets.UTF_8));
+    }
+}

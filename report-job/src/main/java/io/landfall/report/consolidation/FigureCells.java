@@ -1,0 +1,149 @@
+package io.landfall.report.consolidation;
+
+import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.apache.poi.ss.usermodel.Cell;
+import org.apache.poi.ss.usermodel.CellType;
+import org.apache.poi.ss.usermodel.FormulaEvaluator;
+import org.apache.poi.ss.usermodel.Sheet;
+import org.apache.poi.ss.util.CellAddress;
+import org.apache.poi.ss.util.CellRangeAddress;
+import org.apache.poi.ss.util.SheetUtil;
+
+/**
+ * Writes the figures of one sheet. A formula of the form stays if it gives the contract's total, or if there is none, as for a ratio.
+ * So no recalculation changes a figure, although January's year to date may be {@code =C8}.
+ */
+final class FigureCells {
+    static final String NO_FIGURE = "–";
+
+    private static final double TOLERANCE = 1e-12;
+    private static final int MAX_DEPTH = 250;
+    private static final int MAX_NAMED = 10;
+
+    private final Design design;
+    private final Sheet sheet;
+    private final BiFunction<String, String, Value> totals;
+    private final FormulaEvaluator evaluator;
+    private final CellRangeAddress body;
+    /** Whether formulas may use a cell. It is false while the cell is being written, which ends circles. */
+    private final Map<CellAddress, Boolean> known = new HashMap<>();
+
+    private final Map<Message, List<String>> notes = new LinkedHashMap<>();
+
+    /** Takes the totals by line and by the formula of the column. */
+    FigureCells(Design design, Sheet sheet, BiFunction<String, String, Value> totals) {
+        this.design = design;
+        this.sheet = sheet;
+        this.totals = totals;
+        this.evaluator = sheet.getWorkbook().getCreationHelper().createFormulaEvaluator();
+        this.body = new CellRangeAddress(
+                design.header() + 1,
+                design.isUploaded() ? design.lastRow() : design.lines().lastKey(),
+                design.figures().firstKey(),
+                design.lastColumn());
+    }
+
+    /** Returns why cells have a dash, and which totals are not what the form makes of their parts. */
+    List<Message> write() {
+        body.forEach(at -> write(at, 0));
+        return notes.entrySet().stream()
+                .map(note -> Message.of("consolidated.at")
+                        .with("place", Phrases.first(note.getValue(), MAX_NAMED))
+                        .with("text", note.getKey()))
+                .toList();
+    }
+
+    private void note(Cell cell, Message text) {
+        notes.computeIfAbsent(text, any -> new ArrayList<>())
+                .add(cell.getAddress().formatAsString());
+    }
+
+    private boolean write(CellAddress at, int depth) {
+        if (!body.isInRange(at) || depth > MAX_DEPTH) {
+            return false;
+        }
+        Boolean before = known.putIfAbsent(at, false);
+        if (before != null) {
+            return before;
+        }
+        Cell cell = SheetUtil.getCell(sheet, at.getRow(), at.getColumn());
+        Optional<Value> total = total(at);
+        Optional<BigDecimal> number = total.flatMap(Value::number);
+        Optional<OwnFormula> formula = design.cell(at).flatMap(lent -> OwnFormula.of(lent, design.isUploaded()));
+        boolean isCalculated =
+                formula.isPresent() && hasInputs(formula.get(), depth) && calculate(cell, formula.get(), number);
+        boolean isKnown =
+                isCalculated || number.isPresent() || (formula.isEmpty() && total.equals(Optional.of(Value.NONE)));
+        if (!isCalculated && number.isPresent()) {
+            cell.setCellValue(number.get().doubleValue());
+        } else if (!isKnown && cell.getCellType() == CellType.BLANK && (total.isPresent() || formula.isPresent())) {
+            cell.setCellValue(NO_FIGURE);
+            if (design.isUploaded() && total.orElse(Value.NONE) instanceof Value.Missing missing) {
+                note(cell, missing.why());
+            }
+        }
+        known.put(at, isKnown);
+        return isKnown;
+    }
+
+    private Optional<Value> total(CellAddress at) {
+        String line = design.lines().get(at.getRow());
+        String figure = design.figures().getOrDefault(at.getColumn(), "");
+        return line == null || figure.isEmpty() ? Optional.empty() : Optional.of(totals.apply(line, figure));
+    }
+
+    /** A range may pass over captions, but over no number that was left out. */
+    private boolean hasInputs(OwnFormula formula, int depth) {
+        for (CellRangeAddress cells : formula.reads()) {
+            for (CellAddress at : cells) {
+                boolean isGap = cells.getNumberOfCells() > 1
+                        && body.isInRange(at)
+                        && !(design.lines().containsKey(at.getRow())
+                                && design.figures().containsKey(at.getColumn()))
+                        && design.cell(at)
+                                .filter(lent -> lent.getCellType() != CellType.BLANK)
+                                .isEmpty();
+                if (!isGap && !write(at, depth + 1)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Leaves the cell empty if the formula fails, or gives another figure. */
+    private boolean calculate(Cell cell, OwnFormula formula, Optional<BigDecimal> total) {
+        CellType type;
+        try {
+            cell.setCellFormula(formula.text());
+            evaluator.notifySetFormula(cell);
+            type = evaluator.evaluateFormulaCell(cell);
+        } catch (RuntimeException e) { // POI has no common type for what it can't parse or calculate
+            type = CellType.ERROR;
+        }
+        boolean holds = total.isEmpty() && type != CellType.ERROR;
+        if (total.isPresent() && type == CellType.NUMERIC) {
+            double expected = total.get().doubleValue();
+            double difference = Math.abs(cell.getNumericCellValue() - expected);
+            holds = difference <= 1e-6 + TOLERANCE * Math.abs(expected);
+            if (!holds && formula.joinsLines(cell.getColumnIndex())) {
+                note(cell, Message.of("consolidated.differs"));
+            }
+        }
+        if (!holds) {
+            cell.setBlank();
+            evaluator.clearAllCachedResultValues();
+        }
+        return holds;
+    }
+}

@@ -1,0 +1,148 @@
+package io.landfall.report.consolidation;
+
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.TotalRules;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.poi.ss.util.CellAddress;
+
+/**
+ * Separates the form's words around its table from those that one sender has added: a name, a telephone, a note with figures. Words
+ * belong to the form if another sender has them too, and if they have no number and no person's name.
+ */
+final class FormTitle {
+    /** Stands for the name of a sender. */
+    static final String SENDER = "\uE000";
+
+    private static final Pattern UNIT = Pattern.compile("(?iu)"
+            + PeriodText.word("(?:в |in )?(?:(?:тыс|млн|млрд|миллион)\\p{L}*\\.? ?\\p{L}+\\.?|руб(?:л(?:ей|ях|и)|\\.)?"
+                    + "|(?:(?:USD|EUR|GBP) )?(?:thousand|million)s?(?: of \\p{L}+| USD| EUR| GBP)?"
+                    + "|(?:USD|EUR|GBP|[$€£]) ?['’]?000s?|k?(?:USD|EUR|GBP))"));
+    /** Numbers that name the form, its year, or the order that prescribes it. */
+    private static final Pattern REFERENCE = Pattern.compile("(?iu)(?:№|"
+            + PeriodText.word("форма|приложение|раздел|таблица|ОКУД|form|annex|section|table|no\\.") + ") ?\\S+|"
+            + PeriodText.word("от|dated") + " \\d\\d?[. ]\\S+|(?<![\\d.,])20\\d\\d(?![.,]?\\d)");
+
+    private static final Pattern NUMBER_OR_PERSON =
+            Pattern.compile("[\\d@]|(?<![\\p{L}.])(?!М\\. ?П\\.|Ф\\. ?И\\.)\\p{Lu}\\. ?\\p{Lu}");
+    /** A text may be cut behind a label, a line to sign on, the sender or the period. */
+    private static final Pattern CUT = Pattern.compile(":|_++|\\p{Co}[»\")]?|$");
+
+    private static final Pattern OTHER_DATE =
+            Pattern.compile("(?iu)" + PeriodText.word("дата|date|утвержд\\p{L}+|approved"));
+
+    private final SentForm form;
+    private final Optional<List<String>> ofOtherSender;
+
+    FormTitle(SentForm form, Optional<SentForm> other) {
+        this.form = form;
+        this.ofOtherSender =
+                other.map(sent -> Stream.concat(masked(sent).values().stream(), sent.texts().values().stream())
+                        .map(FixedForm::key)
+                        .toList());
+    }
+
+    /** Such as "in thousands of dollars". */
+    static Optional<String> unit(Collection<String> title) {
+        return title.stream()
+                .flatMap(text -> UNIT.matcher(text).results())
+                .map(MatchResult::group)
+                .findFirst();
+    }
+
+    /** The cells above the header. If no column is added over time, the period of the newest form is that of the figures, and stays. */
+    NavigableMap<CellAddress, String> above() {
+        TotalRules rules = TotalRules.of(form.contract());
+        boolean keepsPeriod = rules.measures().stream().allMatch(rules::takesOneTime);
+        NavigableMap<CellAddress, String> masked = masked(form);
+        NavigableMap<CellAddress, String> title = new TreeMap<>();
+        masked.forEach((at, text) -> {
+            String kept = isValue(at) && !text.matches("(?s).*\\p{Co}.*") ? "" : common(text);
+            if (keepsPeriod && kept.equals(text) && PeriodText.isIn(Sheets.row(masked, at.getRow()))) {
+                kept = form.withoutSender(form.texts().getOrDefault(at, ""));
+            }
+            if (unit(List.of(kept)).isEmpty()
+                    && !NUMBER_OR_PERSON.matcher(withoutReferences(text)).find()) {
+                kept += unit(List.of(text)).map(unit -> " " + unit).orElse("");
+            }
+            title.put(at, kept);
+        });
+        title.values().removeIf(String::isBlank);
+        return title;
+    }
+
+    /** What remains of a cell below the table: who signs, but not the name. */
+    String below(CellAddress at, String text) {
+        boolean signs = Sheets.row(form.texts(), at.getRow()).contains("__");
+        if (text.contains("__")) {
+            return common(form.withoutSender(text.substring(0, text.lastIndexOf('_') + 1)));
+        }
+        boolean isFirst = left(at).isEmpty();
+        boolean isPrinted = (isFirst && signs) || (ofOtherSender.isPresent() && (isFirst || text.startsWith("(")));
+        return isPrinted && !text.matches("(?s).*\\d.*") ? common(form.withoutSender(text)) : "";
+    }
+
+    /** The longest beginning of a text that belongs to the form. */
+    String common(String text) {
+        return CUT.matcher(text)
+                .results()
+                .map(cut -> text.substring(0, cut.end()))
+                .filter(start ->
+                        !NUMBER_OR_PERSON.matcher(withoutReferences(start)).find())
+                .filter(start -> ofOtherSender.isEmpty()
+                        ? !start.matches("(?s).*(:|__)[^\\p{Co}]*\\p{L}[^\\p{Co}]*")
+                        : isShared(start))
+                .reduce((shorter, longer) -> longer)
+                .orElse("");
+    }
+
+    /** Whether another sender has a text that begins so; true if there is no other sender. */
+    boolean isShared(String text) {
+        String key = FixedForm.key(text);
+        return ofOtherSender.stream().allMatch(texts -> texts.stream().anyMatch(other -> other.startsWith(key)));
+    }
+
+    private static String withoutReferences(String text) {
+        String rest = UNIT.matcher(text).replaceAll("");
+        return rest.matches("\\P{L}*") ? rest : REFERENCE.matcher(rest).replaceAll("");
+    }
+
+    /** Without another sender to compare with, what follows a label is taken for the sender's own. */
+    private boolean isValue(CellAddress at) {
+        return ofOtherSender.isEmpty() && left(at).strip().endsWith(":");
+    }
+
+    private String left(CellAddress at) {
+        return String.join(
+                " ", form.texts().subMap(new CellAddress(at.getRow(), 0), at).values());
+    }
+
+    /** Only one cell of a row gets the period. The day of signing is none, unless the contract reads the period there. */
+    private static NavigableMap<CellAddress, String> masked(SentForm form) {
+        TotalRules rules = TotalRules.of(form.contract());
+        Optional<Pattern> label = rules.time()
+                .map(form.contract().reading().fromTitle()::get)
+                .filter(place -> !place.after().isEmpty())
+                .map(place -> Pattern.compile("(?iu)" + PeriodText.word(Pattern.quote(place.after()))));
+        NavigableMap<CellAddress, String> title = new TreeMap<>();
+        Sheets.rows(form.texts(), 0, form.header()).forEach((at, written) -> {
+            String row = Sheets.row(form.texts(), at.getRow());
+            String text = form.isHidden(at) ? "" : form.withoutSender(written);
+            if (PeriodText.isIn(Sheets.row(title, at.getRow()))) {
+                title.put(at, PeriodText.isPartOfDate(text) ? "" : text);
+            } else if (OTHER_DATE.matcher(row).find()
+                    && label.filter(words -> words.matcher(row).find()).isEmpty()) {
+                title.put(at, text);
+            } else {
+                title.put(at, PeriodText.masked(text, rules.form().orElseThrow().months() == 12));
+            }
+        });
+        return title;
+    }
+}

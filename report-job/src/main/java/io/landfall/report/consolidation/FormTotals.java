@@ -1,0 +1,86 @@
+package io.landfall.report.consolidation;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.figure.Figure;
+import io.landfall.contract.internal.figure.FigureSource;
+import io.landfall.contract.internal.figure.FigureTable;
+import io.landfall.contract.internal.figure.FormColumns;
+import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.message.Message;
+import io.landfall.report.form.ReportRefusedException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Some figures for each line of a form, of all senders and of each one. A figure is called by its formula. */
+final class FormTotals {
+    private final List<String> formulas;
+    private final Map<String, List<Value>> ofAll = new LinkedHashMap<>();
+    private final Map<String, Map<String, List<Value>>> bySender = new TreeMap<>();
+
+    FormTotals(Collection<String> wanted, DatasetContract contract, List<DatasetContract> others, FigureSource source) {
+        this.formulas =
+                wanted.stream().filter(formula -> !formula.isEmpty()).distinct().toList();
+        if (formulas.isEmpty()) {
+            return;
+        }
+        List<String> groups = List.of(FigureTable.SENDER, FigureTable.LINE);
+        FigureTable table = source.read(
+                formulas.stream()
+                        .map(formula -> parse(formula, contract, others))
+                        .toList(),
+                groups);
+        table.by(List.of(FigureTable.LINE))
+                .forEach(line -> ofAll.put(line.keys().get(0), line.values()));
+        table.by(groups)
+                .forEach(line -> bySender.computeIfAbsent(line.keys().get(0), any -> new HashMap<>())
+                        .put(line.keys().get(1), line.values()));
+    }
+
+    private static Figure parse(String formula, DatasetContract contract, List<DatasetContract> others) {
+        try {
+            return FormColumns.figure(formula, contract, others);
+        } catch (FormulaException e) {
+            throw new ReportRefusedException(
+                    Message.of("consolidated.at")
+                            .with("place", formula)
+                            .with("text", e.mistake().message()),
+                    e);
+        }
+    }
+
+    /** Those that any sender has filled, in the form's order. */
+    List<String> lines() {
+        return ofAll.entrySet().stream()
+                .filter(line -> !line.getValue().stream().allMatch(Value.NONE::equals))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** None if no file has a known one. */
+    List<String> senders() {
+        return bySender.keySet().equals(Set.of("")) ? List.of() : List.copyOf(bySender.keySet());
+    }
+
+    boolean isEmpty(String formula) {
+        return ofAll.keySet().stream().allMatch(line -> ofAll(line, formula).equals(Value.NONE));
+    }
+
+    Value ofAll(String line, String formula) {
+        return value(ofAll.get(line), formula);
+    }
+
+    Value of(String sender, String line, String formula) {
+        return value(bySender.getOrDefault(sender, Map.of()).get(line), formula);
+    }
+
+    private Value value(@Nullable List<Value> line, String formula) {
+        return line == null ? Value.NONE : line.get(formulas.indexOf(formula));
+    }
+}

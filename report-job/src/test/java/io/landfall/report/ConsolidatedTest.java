@@ -1,0 +1,189 @@
+package io.landfall.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.form.saved.FormArchive;
+import io.landfall.contract.form.saved.FormRefusedException;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.internal.figure.FormColumns;
+import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.reading.Fields;
+import io.landfall.contract.reading.Lines;
+import io.landfall.contract.reading.Syntax;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.report.consolidation.TestSheets;
+import io.landfall.report.job.ReportOutcome;
+import io.landfall.report.job.ReportScope;
+import io.landfall.report.ledger.HadoopFiles;
+import io.landfall.report.query.Extent;
+import io.landfall.report.spark.TestSpark;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.hadoop.conf.Configuration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three forms of two senders, from the raw copies to the documents. The column {@code price} is a year to date. */
+class ConsolidatedTest {
+    private static final String FORM = """
+            Stock of %s for %s 2026||EUR thousands
+            Item|Month|Year
+            Tea|1|1
+            Rice|1|1
+            All|=B3+B4|=C3+C4
+            Share|=B3/B5*100|=C3/C5*100
+            """;
+    private static final String UPLOAD = "0123456789abcdef";
+
+    @TempDir
+    private Path folder;
+
+    private TestHistory history;
+    private int commands;
+
+    @BeforeEach
+    void declaresAForm() throws IOException {
+        history = new TestHistory(
+                folder,
+                TestHistory.CONTRACT
+                                .replace("booked, category: item", "booked, sums: [quantity], last: [price]")
+                                .replace(", {name: East}", "")
+                        + "  - {property: landfall.fixedForm, value: {by: [item], lines: [Tea, Rice, All, Share], unsummed: [Share]}}\n");
+    }
+
+    @Test
+    void comesBackInTheSendersWorkbook() throws IOException {
+        store(FileFormat.XLSX);
+
+        byte[] report = report("consolidated");
+
+        assertThat(TestSheets.lines(report, 0))
+                .startsWith(
+                        "Stock of consolidated for Q1 2026||EUR thousands",
+                        "Item|Period|Year",
+                        "Tea|60|70",
+                        "Rice|140|130",
+                        "All|200=B3+B4|200=C3+C4",
+                        "Share|30=B3/B5*100|35=C3/C5*100")
+                .anyMatch(note -> note.contains("South") && note.contains("January 2026"));
+        assertThat(TestSheets.lines(report, 1)).contains("Stock of North for Q1 2026||EUR thousands", "Tea|30|40");
+    }
+
+    @Test
+    void textFilesLendOnlyTheirTitle() throws IOException {
+        store(FileFormat.CSV);
+
+        assertThat(TestSheets.lines(report("consolidated"), 0))
+                .startsWith(
+                        "Stock of consolidated for Q1 2026 EUR thousands",
+                        "Item|Quantity|Price, EUR",
+                        "Tea|60|70",
+                        "Rice|140|130",
+                        "All|200|200",
+                        "Share|–|–");
+    }
+
+    @Test
+    void fillsAnotherWorkbookWithTheChosenFigures() throws IOException {
+        store(FileFormat.XLSX);
+        assertThatThrownBy(() -> upload(workbook("Item|Sold\nSalt|\nOil|")))
+                .isInstanceOf(FormRefusedException.class)
+                .hasMessageContaining("such as Tea, Rice");
+        String sheet = "Board paper\n\nGoods|Sold|Taxed\nall|999|=B4*1.2\nSalt|999|\nTea||=B6*1.2";
+        FormArchive saved = upload(workbook(sheet));
+        List<FormColumns.Choice> found = FormColumns.in(saved).orElseThrow().columns();
+        assertThat(found)
+                .containsExactly(
+                        new FormColumns.Choice(1, "Sold", false, false, ""),
+                        new FormColumns.Choice(2, "Taxed", false, true, ""));
+        upload(new FormColumns(List.of(found.get(0).with("SUM([Quantity])"), found.get(1)), List.of(), true)
+                .addedTo(saved));
+        upload(workbook(sheet.replace("paper", "note")));
+
+        byte[] report = report("board");
+
+        assertThat(TestSheets.lines(report, 0))
+                .startsWith(
+                        "Board note",
+                        "for Q1 2026, EUR thousands",
+                        "Goods|Sold|Taxed",
+                        "all|200|240=B4*1.2",
+                        "Salt",
+                        "Tea|60|72=B6*1.2")
+                .anyMatch(note -> note.endsWith("stay empty: Salt."))
+                .noneMatch(note -> note.contains("not confirmed"));
+        assertThat(TestSheets.lines(report, 2)).contains("South, for Q1 2026, EUR thousands", "Tea|30|36=B6*1.2");
+    }
+
+    private void store(FileFormat format) throws IOException {
+        send(format, "North", "2026-01", "'Tea', 10, 10", "'Rice', 40, 40", "'All', 50, 50", "'Share', 20, 20");
+        send(format, "North", "2026-03", "'Tea', 20, 40", "'Rice', 30, 60", "'All', 50, 100", "'Share', 40, 40");
+        send(format, "South", "2026-03", "'Tea', 30, 30", "'Rice', 70, 70", "'All', 100, 100", "'Share', 30, 30");
+    }
+
+    private void send(FileFormat format, String sender, String month, String... rows) throws IOException {
+        // South has pasted values over the formulas.
+        String text = (sender.equals("South") ? FORM.replaceAll("=[^|\n]+", "2") : FORM)
+                .formatted(sender, YearMonth.parse(month).getMonth());
+        byte[] file = format == FileFormat.CSV ? text.getBytes(StandardCharsets.UTF_8) : TestSheets.xlsx(text);
+        RawCopy raw = RawCopy.single("raw/" + sender + month);
+        history.write(raw.path(), file);
+        Table table = new Table(
+                0,
+                Syntax.ofText(Syntax.Kind.DELIMITED, "|"),
+                new Lines(2, 1, 3, "", List.of()),
+                Fields.of(new int[] {2, 3, 4}),
+                Map.of(),
+                Optional.empty(),
+                false);
+        history.amend(entry -> entry.content(Optional.of(raw), DigestUtils.sha256Hex(file))
+                .version(file.length, Instant.EPOCH)
+                .layout(Optional.of(new TableLayout(format, "UTF-8", List.of(table), Map.of()))));
+        history.accept(sender + month, 1, sender, month + "-31T12:00", rows);
+    }
+
+    private static FormArchive workbook(String lines) throws IOException {
+        return new FormArchive(Map.of("template.xlsx", TestSheets.xlsx(lines)));
+    }
+
+    private FormArchive upload(FormArchive archive) throws IOException {
+        history.write(FormStore.uploadPath(UPLOAD), archive.zip());
+        org.apache.hadoop.fs.Path root =
+                new org.apache.hadoop.fs.Path(history.warehouse().root().toUri());
+        new SaveForms(
+                        TestSpark.SPARK,
+                        root.toUri(),
+                        new ContractFolder(folder),
+                        Path.of("../reports"),
+                        Clock.systemUTC())
+                .execute(
+                        "c" + ++commands,
+                        new Command("form", Map.of("dataset", "stock", "form", "board", "upload", UPLOAD), "web"));
+        FormStore store = new FormStore(new HadoopFiles(root.getFileSystem(new Configuration()), root));
+        return store.archive(store.inForce("stock", "board").orElseThrow());
+    }
+
+    private byte[] report(String form) throws IOException {
+        ReportOutcome outcome = history.warehouse()
+                .job(TestSpark.SPARK, folder, folder)
+                .run(new ReportScope.PeriodReport("stock", Extent.ALL, "all", Optional.of(form)));
+        assertThat(outcome).isInstanceOf(ReportOutcome.Ready.class);
+        ReportOutcome.Ready ready = (ReportOutcome.Ready) outcome;
+        assertThat(ready.report().from()).isEqualTo("2026-01-01");
+        return Files.readAllBytes(DocumentTexts.of(folder, ready, "xlsx"));
+    }
+}

@@ -1,0 +1,215 @@
+package io.landfall.report.consolidation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Fields;
+import io.landfall.contract.reading.Lines;
+import io.landfall.contract.reading.Syntax;
+import io.landfall.contract.reading.Table;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import org.apache.poi.ss.usermodel.CellPropertyType;
+import org.apache.poi.ss.usermodel.Sheet;
+import org.apache.poi.ss.usermodel.Workbook;
+import org.apache.poi.ss.usermodel.WorkbookFactory;
+import org.apache.poi.ss.util.CellAddress;
+import org.apache.poi.ss.util.CellUtil;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a report takes from a sender's file. All that is only the sender's has the digits 777 or the name Lee. */
+class LentLayoutTest {
+    private static final DatasetContract CONTRACT =
+            ContractReader.read("costs.odcs.yaml", """
+            apiVersion: v3.1.0
+            kind: DataContract
+            id: costs
+            version: 1.0.0
+            status: active
+            schema:
+              - name: rows
+                properties:
+                  - {name: item, logicalType: string}
+                  - {name: now, logicalType: number}
+                  - {name: so_far, logicalType: number}
+                  - {name: depot, logicalType: string, customProperties: [{property: landfall.fromTitle, value: Depot}]}
+                  - {name: day, logicalType: date, customProperties: [{property: landfall.fromTitle, value: for}]}
+            customProperties:
+              - {property: landfall.reading, value: ask}
+              - {property: landfall.overview, value: {time: day, sums: [now], last: [so_far]}}
+              - {property: landfall.fixedForm, value: {by: [item], unsummed: [Share]}}
+              - {property: landfall.senders, value: [{name: North, column: depot, equalTo: North}]}
+            """.getBytes(StandardCharsets.UTF_8));
+    private static final Table TABLE = new Table(
+            0,
+            Syntax.ofText(Syntax.Kind.DELIMITED, ";"),
+            new Lines(4, 1, 5, "", List.of()),
+            Fields.of(new int[] {0, 1, 2}),
+            Map.of(),
+            Optional.empty(),
+            false);
+    private static final Days QUARTER = new Days(LocalDate.of(2026, 1, 1), LocalDate.of(2026, 3, 31));
+    private static final String FORM = """
+            Form 12 of costs for March 2026||£'000
+            Depot:|North|777
+            Contact: Ann Lee|Phone: 777
+            Item|This month|Year to date|777
+            Fuel|=700+77|=777+B5|ask Lee
+            Tyres|=Sheet0!A1|=B6
+            All|=SUM(B5:B6)|777
+            Share|=ROUND(B5/B7*100,1)|=C5/777
+            Of which 777 are disputed
+            Depot manager ____ Lee
+            Accountant ____ Lee|777
+            """;
+
+    private final Map<String, List<Integer>> totals =
+            new HashMap<>(Map.of("Fuel", List.of(30, 31), "Tyres", List.of(10, 12), "All", List.of(40, 43)));
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true"})
+    void keepsTheFormAndNothingOfItsSender(boolean isXlsx, boolean hasOtherSender) throws IOException {
+        SentForm lender = sent(isXlsx, "North", FORM);
+        Sheet sheet = lender.sheet().orElseThrow();
+        CellUtil.setCellStyleProperty(sheet.getRow(6).getCell(1), CellPropertyType.DATA_FORMAT, (short) 2);
+        sheet.getFooter().setLeft("Lee");
+        sheet.getWorkbook().createName().setNameName("Lee_");
+        Optional<SentForm> other =
+                Optional.of(sent(true, "South", FORM.replace("North", "South").replace("Ann Lee", "Bo")));
+
+        byte[] report = report(lender, other.filter(any -> hasOtherSender));
+
+        assertThat(TestSheets.lines(report, 0))
+                .containsExactly(
+                        "Form 12 of costs for Q1 2026||£'000",
+                        "Depot:|consolidated",
+                        "Contact:|Phone:",
+                        "Item|This period|Year to date",
+                        "Fuel|30|31",
+                        "Tyres|10|12",
+                        "All|40.00=SUM(B5:B6)|43",
+                        "Share|75=ROUND(B5/B7*100,1)|–",
+                        "Accountant ____");
+        assertThat(TestSheets.lines(report, 1)).contains("Depot:|=1+1/[x]", "Depot manager ____");
+        try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(report))) {
+            while (parts.getNextEntry() != null) {
+                assertThat(new String(parts.readAllBytes(), StandardCharsets.UTF_8))
+                        .doesNotContain("777", "Lee", "North", "Sheet0");
+            }
+        }
+    }
+
+    @Test
+    void namesATotalThatItsPartsDoNotGive() throws IOException {
+        totals.put("All", List.of(60, 43));
+
+        assertThat(TestSheets.lines(report(sent(true, "North", FORM), Optional.empty()), 0))
+                .contains("All|60|43")
+                .last()
+                .asString()
+                .startsWith("B7: the total that was sent differs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "C8+1",
+                "IFERROR(B5/D5,0)",
+                "SUM(C5:C9)",
+                "B5/(B6-B6)",
+                "INDIRECT(A5)",
+                "HYPERLINK(A5,B5)",
+                "IF(B5>0,\"777\",0)"
+            })
+    void hasNoRatioFromAFormulaThatFailsOrReadsAnythingElse(String formula) throws IOException {
+        SentForm lender = sent(true, "North", FORM.replace("C5/777", formula));
+
+        assertThat(TestSheets.lines(report(lender, Optional.empty()), 0)).contains("Share|75=ROUND(B5/B7*100,1)|–");
+    }
+
+    @Test
+    void aFileThatLacksALineLendsNoLayout() throws IOException {
+        assertThat(design(sent(true, "North", FORM.replace("Tyres", "Oil")), Optional.empty()))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Отчёт за март 2026 г.                   | Отчёт за 1-й квартал 2026
+            Бюджет на 2026 год за январь–март       | Бюджет на 2026 год за 1-й квартал 2026
+            за период с 01.03.2026 по 31.03.2026    | за 1-й квартал 2026
+            по состоянию на «31» марта 2026 года, т | за 1-й квартал 2026, т
+            Период: 03.2026                         | Период: 1-й квартал 2026
+            Форма 2 за ________ 20__ г.             | Форма 2 за 1-й квартал 2026
+            for the month ended March 31, 2026      | за 1-й квартал 2026
+            приказ от 5 мая 2020 г.                 | приказ от 5 мая 2020 г.
+            """)
+    void replacesThePeriodOfATitle(String title, String expected) {
+        assertThat(PeriodText.filled(PeriodText.masked(title, false), PeriodText.of(QUARTER), "ru"))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void readsTheTitleOfAnOdsWithoutItsComments() throws IOException {
+        ByteArrayOutputStream ods = new ByteArrayOutputStream();
+        try (ZipOutputStream parts = new ZipOutputStream(ods)) {
+            parts.putNextEntry(new ZipEntry("content.xml"));
+            parts.write("""
+                    <content xmlns:table="t"><table><table-row table:number-rows-repeated="2"/>
+                    <table-row><table-cell><annotation><p>Lee</p></annotation><p>Costs</p></table-cell></table-row>
+                    <table-row><table-cell><p>Item</p></table-cell></table-row></table></content>
+                    """.getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertThat(PlainTitles.ofOds(ods.toByteArray(), TABLE)).isEqualTo(Map.of(new CellAddress("A3"), "Costs"));
+    }
+
+    private static SentForm sent(boolean isXlsx, String sender, String lines) throws IOException {
+        Workbook workbook = WorkbookFactory.create(isXlsx);
+        TestSheets.sheet(workbook, "777");
+        Sheet sheet = TestSheets.sheet(workbook, lines);
+        return new SentForm(CONTRACT, sender, QUARTER.last(), TABLE, Optional.of(sheet), Sheets.texts(sheet));
+    }
+
+    private static Optional<Design> design(SentForm lender, Optional<SentForm> other) {
+        return lender.design(
+                new FormTitle(lender, other),
+                List.of("Fuel", "Tyres", "All", "Share"),
+                Map.of("now", "0", "so_far", "1"),
+                true);
+    }
+
+    private byte[] report(SentForm lender, Optional<SentForm> other) throws IOException {
+        Design design = design(lender, other).orElseThrow();
+        SheetTexts texts = new SheetTexts(design, CONTRACT, Optional.of(QUARTER), Optional.empty(), "en");
+        ConsolidatedBook book = new ConsolidatedBook(design, "en");
+        book.add("All", texts.ofAll(), this::total, List.of());
+        book.add("=1+1/[x]", texts.of("=1+1/[x]"), this::total, List.of());
+        return book.finish("Costs");
+    }
+
+    private Value total(String line, String column) {
+        List<Integer> figures = totals.get(line);
+        return figures == null
+                ? new Value.Missing(Message.text("not added"))
+                : Value.of(BigDecimal.valueOf(figures.get(Integer.parseInt(column))));
+    }
+}
