@@ -20,6 +20,6 @@ public record PublishedFigures(Queries queries, DatasetContract contract, Days d
                 groups,
                 PublishedRows.of(queries, contract, file),
                 days,
-                other -> PublishedRows.of(queries, other, Optional.empty()));
+                other -> PublishedRows.whole(queries, other));
     }
 }

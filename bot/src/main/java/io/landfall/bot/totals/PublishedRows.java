@@ -23,13 +23,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A dataset in PostgreSQL, for figures. */
-record PublishedRows(PublishedTable published, String table, Map<String, File> files, boolean areChosen)
+record PublishedRows(
+        PublishedTable published, String table, Map<String, File> files, boolean areChosen, boolean lacksFiles)
         implements DatasetRows {
     private static final String FILES = """
             SELECT _file, file_id || '-g' || generation, f.name, sealed_at,
                    array_remove(array_agg(p.name), NULL), array_remove(array_agg(p.value), NULL)
             FROM landfall.files f LEFT JOIN landfall.parameters p USING (_file)
             WHERE dataset = ? AND status = 'sealed' AND %s GROUP BY 1, 2, 3, 4""";
+    private static final String MISSING =
+            "SELECT 1 FROM landfall.files WHERE dataset = '%s' AND (status = 'unpublished' OR (status = 'expired' AND %s)) LIMIT 1";
     private static final String NO_TABLE = "(SELECT 0 AS _file, 0 AS _row WHERE false) AS nothing";
 
     static PublishedRows of(Queries queries, DatasetContract contract, Optional<FileRef> file) {
@@ -49,10 +52,20 @@ record PublishedRows(PublishedTable published, String table, Map<String, File> f
                     table,
                     "(SELECT * FROM " + table.name() + " WHERE " + chosen + ") AS stored",
                     files,
-                    file.isPresent());
+                    file.isPresent(),
+                    false);
         } catch (SQLException e) {
             throw new DatabaseException("the files of " + contract.dataset() + " can't be read: " + e.getMessage(), e);
         }
+    }
+
+    /** Of another dataset. The remarks of a page name only its own missing files, so this one must have all. */
+    static PublishedRows whole(Queries queries, DatasetContract contract) {
+        PublishedRows rows = of(queries, contract, Optional.empty());
+        boolean expiresEarly = contract.arrival().publish().last().isPresent();
+        boolean lacksFiles = !rows.select(MISSING.formatted(contract.dataset(), expiresEarly))
+                .isEmpty();
+        return new PublishedRows(rows.published, rows.table, rows.files, false, lacksFiles);
     }
 
     private static File file(ResultSet row, DatasetContract contract) throws SQLException {
@@ -77,7 +90,7 @@ record PublishedRows(PublishedTable published, String table, Map<String, File> f
     @Override
     public Optional<Message> lack() {
         PublishRules publish = rules().contract().arrival().publish();
-        return publish.database() && publish.every() == 1
+        return publish.database() && publish.every() == 1 && !lacksFiles
                 ? Optional.empty()
                 : Optional.of(Message.of("figure.not-published")
                         .with("dataset", rules().contract().title()));

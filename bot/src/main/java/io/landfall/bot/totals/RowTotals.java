@@ -2,6 +2,7 @@ package io.landfall.bot.totals;
 
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.total.CountedTimes;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
@@ -38,10 +39,7 @@ public final class RowTotals {
             SELECT label, 0 AS as_of, %s FROM (SELECT *, true AS counts FROM (%s) AS chosen) AS marked
             WHERE unit = ANY (?) GROUP BY 1
             ORDER BY abs(coalesce(sum(n * w) / nullif(sum(w) FILTER (WHERE n IS NOT NULL), 0), sum(n))) DESC NULLS LAST, 1 LIMIT ?""";
-    private static final String IS_FIRST =
-            "t = min(t) FILTER (WHERE n IS NOT NULL) OVER (PARTITION BY _file, period, unit)";
-    private static final String IS_LAST =
-            "t = max(t) FILTER (WHERE n IS NOT NULL) OVER (PARTITION BY _file, period, unit)";
+    private static final CountedTimes TIMES = new CountedTimes("n", "t", "_file, period, unit");
 
     private final PublishedTable table;
     private final String condition;
@@ -89,15 +87,11 @@ public final class RowTotals {
     /** Adds up by file, period and unit. */
     public Summed byPeriod(ChronoUnit period) throws SQLException {
         TotalRules rules = table.rules();
-        String counts = switch (measure.summary()) {
-            case FIRST -> IS_FIRST;
-            case LAST -> IS_LAST;
-            case SUM, MEAN, NONE -> "true";
-        };
+        String counts = TIMES.counts(measure.summary());
         List<Object> arguments = new ArrayList<>();
         if (rules.form().isPresent() && !rules.takesOneTime(measure)) {
-            counts = "CASE WHEN unit = ANY (?) THEN " + IS_FIRST + " WHEN unit = ANY (?) THEN " + IS_LAST
-                    + " ELSE true END";
+            counts = "CASE WHEN unit = ANY (?) THEN " + TIMES.counts(Measure.Summary.FIRST)
+                    + " WHEN unit = ANY (?) THEN " + TIMES.counts(Measure.Summary.LAST) + " ELSE true END";
             arguments.add(spellings(line -> rules.takesFirst(measure, line)));
             arguments.add(spellings(line -> rules.takesLast(measure, line)));
         }

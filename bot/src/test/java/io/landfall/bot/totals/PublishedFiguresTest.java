@@ -119,6 +119,9 @@ class PublishedFiguresTest {
         assertThat(lines(Days.ALL, "_year", "SUM([trips]![km])", "SUM([unsent]![km])"))
                 .containsExactly("2026-01-01|21|no-values");
         assertThat(lines(MARCH, "_line", "SUM([trips]![km])")).contains("Sales, 10|unmatched");
+
+        sql("UPDATE landfall.files SET status = 'unpublished' WHERE dataset = 'trips'");
+        assertThat(lines(MARCH, "_sender", "SUM([trips]![km])")).contains("North|not-published");
     }
 
     @Test

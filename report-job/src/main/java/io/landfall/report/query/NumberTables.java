@@ -4,15 +4,15 @@ import static org.apache.spark.sql.functions.array;
 import static org.apache.spark.sql.functions.broadcast;
 import static org.apache.spark.sql.functions.coalesce;
 import static org.apache.spark.sql.functions.col;
+import static org.apache.spark.sql.functions.expr;
 import static org.apache.spark.sql.functions.lit;
-import static org.apache.spark.sql.functions.max;
-import static org.apache.spark.sql.functions.min;
 import static org.apache.spark.sql.functions.struct;
 import static org.apache.spark.sql.functions.timestamp_micros;
 import static org.apache.spark.sql.functions.when;
 
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.form.FormFile;
+import io.landfall.contract.internal.total.CountedTimes;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
@@ -34,7 +34,6 @@ import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
-import org.apache.spark.sql.expressions.Window;
 
 /** The tables {@code summed_rows} and {@code summed_columns}, with which a form's own queries add up as the contract says. */
 final class NumberTables {
@@ -129,7 +128,7 @@ final class NumberTables {
         Measure.Summary summary =
                 figures.containsKey(column) ? source.rules().measure(column).summary() : Measure.Summary.NONE;
         Column replaced = switch (summary) {
-            case FIRST, LAST -> replacedOn(number, summary);
+            case FIRST, LAST -> replacedOn(column, summary);
             case SUM, MEAN, NONE -> lit(null).cast("date");
         };
         TotalRules rules = source.rules();
@@ -137,10 +136,10 @@ final class NumberTables {
             replaced = when(isLine(column, number, rules::neverAdds), lit(NEVER_LAST))
                     .when(
                             isLine(column, number, line -> rules.takesLast(rules.measure(column), line)),
-                            replacedOn(number, Measure.Summary.LAST))
+                            replacedOn(column, Measure.Summary.LAST))
                     .when(
                             isLine(column, number, line -> rules.takesFirst(rules.measure(column), line)),
-                            replacedOn(number, Measure.Summary.FIRST))
+                            replacedOn(column, Measure.Summary.FIRST))
                     .otherwise(replaced);
         }
         return number.withField("replaced_on", replaced);
@@ -157,15 +156,12 @@ final class NumberTables {
     }
 
     /** The day of the sender's next value in the same unit; for first values, of the previous one. */
-    private static Column replacedOn(Column number, Measure.Summary summary) {
-        Column time = col(OWN).getField("_micros");
-        Column filled = when(number.getField("value").isNotNull(), time);
-        boolean takesFirst = summary == Measure.Summary.FIRST;
-        Column next = (takesFirst ? max(filled) : min(filled))
-                .over(Window.partitionBy(col("_sender"), number.getField("unit_no"))
-                        .orderBy(takesFirst ? time.asc() : time.desc())
-                        .rangeBetween(Window.unboundedPreceding(), -1));
-        return when(time.isNull(), lit(NEVER_LAST))
+    private static Column replacedOn(String column, Measure.Summary summary) {
+        String number = OWN + ".`" + column + "`";
+        String time = OWN + "._micros";
+        Column next =
+                expr(new CountedTimes(number + ".value", time, "_sender, " + number + ".unit_no").replacedAt(summary));
+        return when(col(time).isNull(), lit(NEVER_LAST))
                 .otherwise(timestamp_micros(next).cast("date"));
     }
 

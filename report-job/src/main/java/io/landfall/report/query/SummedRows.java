@@ -5,6 +5,7 @@ import static org.apache.spark.sql.functions.coalesce;
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.concat_ws;
 import static org.apache.spark.sql.functions.count;
+import static org.apache.spark.sql.functions.expr;
 import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.max;
 import static org.apache.spark.sql.functions.min;
@@ -16,6 +17,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFile;
 import io.landfall.contract.internal.recording.TimeBase;
+import io.landfall.contract.internal.total.CountedTimes;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
@@ -36,7 +38,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
-import org.apache.spark.sql.expressions.Window;
 import org.apache.spark.sql.types.DataType;
 import org.jspecify.annotations.Nullable;
 
@@ -227,24 +228,24 @@ final class SummedRows {
     }
 
     private List<Cell> cellsOf(Dataset<Row> some) {
+        Map<String, org.apache.spark.sql.Column> inputs = new HashMap<>(Map.of("_micros", micros, "_day", day));
         Map<String, org.apache.spark.sql.Column> countedTimes = new HashMap<>();
         List<org.apache.spark.sql.Column> aggregates = new ArrayList<>();
         for (int i = 0; i < totals(); i++) {
             Figure figure = figure(i);
             if (figure.is(Measure.Summary.LAST) || figure.is(Measure.Summary.FIRST)) {
                 String counted = "_counted" + i;
-                org.apache.spark.sql.Column time = when(figure.value().isNotNull(), micros);
-                countedTimes.put(
-                        counted,
-                        (figure.is(Measure.Summary.FIRST) ? min(time) : max(time))
-                                .over(Window.partitionBy(col(CuratedRows.FILE_ID), day)));
-                figure.aggregates(micros.equalTo(col(counted)), max(counted)).forEach(aggregates::add);
+                CountedTimes times = new CountedTimes("_value" + i, "_micros", CuratedRows.FILE_ID + ", _day");
+                inputs.put(times.value(), figure.value());
+                countedTimes.put(counted, expr(times.counts(figure.measure().summary())));
+                figure.aggregates(col(counted), max(when(col(counted), micros))).forEach(aggregates::add);
             } else {
                 figure.aggregates(lit(true), rules.isSnapshots() ? max(micros) : lit(0L))
                         .forEach(aggregates::add);
             }
         }
         return some
+                .withColumns(inputs)
                 .withColumns(countedTimes)
                 .groupBy(col(CuratedRows.FILE_ID), day)
                 .agg(count(lit(1)), aggregates.toArray(org.apache.spark.sql.Column[]::new))

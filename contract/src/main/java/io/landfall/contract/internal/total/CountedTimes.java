@@ -1,10 +1,11 @@
 package io.landfall.contract.internal.total;
 
+
 /**
  * "The last value counts", in SQL that both Spark and PostgreSQL read; likewise the first one. An empty value replaces none, and a
  * row without a time is never the first or last.
  *
- * @param time a term that orders the rows, as an integer
+ * @param time a term that orders the rows; {@link #replacedAt} needs an integer
  * @param among the terms that are equal in rows that replace each other, with commas
  */
 public record CountedTimes(String value, String time, String among) {
