@@ -1,5 +1,5 @@
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.internal.figure.Value
+@import io.landfall.contract.internal.formula.Value
 @param Texts texts
 @param Value value
 @if(value instanceof Value.Missing missing && !value.equals(Value.NONE))

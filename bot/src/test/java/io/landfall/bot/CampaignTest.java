@@ -7,7 +7,7 @@ import io.landfall.bot.web.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.internal.figure.NamedFigure;
+import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.text.SecretCode;
 import java.net.URI;

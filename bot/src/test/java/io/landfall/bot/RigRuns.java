@@ -1,7 +1,7 @@
 package io.landfall.bot;
 
 import io.landfall.contract.dataset.ContractReader;
-import io.landfall.contract.internal.figure.NamedFigure;
+import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;

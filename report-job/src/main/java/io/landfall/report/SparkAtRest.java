@@ -4,7 +4,7 @@ import io.landfall.contract.internal.rest.RestMarks;
 import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.report.form.ReportRefusedException;
-import io.landfall.report.job.Contracts;
+import io.landfall.report.ledger.Contracts;
 import io.landfall.report.service.ArrivingFiles;
 import io.landfall.report.service.KafkaReportService;
 import io.landfall.report.spark.SharedSparkSession;

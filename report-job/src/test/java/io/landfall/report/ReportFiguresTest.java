@@ -6,7 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureTable;
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.json.Json;

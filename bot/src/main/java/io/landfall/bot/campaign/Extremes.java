@@ -1,7 +1,7 @@
 package io.landfall.bot.campaign;
 
 import io.landfall.bot.picture.RunLimits;
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Value;
 
 /** The highest and lowest reading of a channel in a run, a named figure of the run, or why they are not shown. */
 public sealed interface Extremes {

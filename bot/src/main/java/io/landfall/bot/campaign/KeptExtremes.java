@@ -8,7 +8,7 @@ import io.landfall.bot.totals.PublishedFiles;
 import io.landfall.bot.totals.Queries;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.figure.Figure;
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.total.Days;

@@ -12,7 +12,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.internal.figure.FigureTable;
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.plan.PlanTable;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.Days;

@@ -3,7 +3,7 @@ package io.landfall.bot.form;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.plan.PlanTable;
 import io.landfall.contract.internal.plan.PlanTable.Row;
 import io.landfall.contract.message.Message;

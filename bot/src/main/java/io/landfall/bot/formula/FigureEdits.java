@@ -4,8 +4,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.figure.Figure;
-import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.contract.internal.formula.NamedFigure;
 import java.util.ArrayList;
 import java.util.List;
 

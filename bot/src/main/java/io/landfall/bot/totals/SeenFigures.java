@@ -2,8 +2,8 @@ package io.landfall.bot.totals;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.figure.Figure;
-import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.message.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.internal.figure.FigureTable;
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.servers.RandomFigures;
 import java.math.BigDecimal;

@@ -1,8 +1,8 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.formula.Rule;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules;

@@ -1,8 +1,8 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.formula.Parser;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormFormula;

@@ -2,11 +2,11 @@ package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.landfall.contract.internal.figure.NamedFigure;
 import io.landfall.contract.internal.formula.Formula;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.formula.Phases;
 import io.landfall.contract.internal.formula.Rule;
 import io.landfall.contract.internal.formula.Spikes;

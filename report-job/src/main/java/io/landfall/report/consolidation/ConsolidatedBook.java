@@ -1,6 +1,6 @@
 package io.landfall.report.consolidation;
 
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.message.Message;
 import io.landfall.report.calculation.Calculation;
 import io.landfall.report.template.TimelessZip;

@@ -12,6 +12,7 @@ import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.form.MarkParser;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.store.ContractStore;
+import io.landfall.report.ledger.ContractsInForce;
 import io.landfall.report.marks.MarkedForm;
 import io.landfall.report.plan.PlanQueries;
 import java.io.IOException;

@@ -20,6 +20,7 @@ import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.ReportOutcome.Ready;
 import io.landfall.report.job.ReportOutcome.Refused;
 import io.landfall.report.job.ReportOutcome.Superseded;
+import io.landfall.report.ledger.Contracts;
 import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.ledger.EarlierState;
 import io.landfall.report.ledger.FollowedDataset;

@@ -2,11 +2,11 @@ package io.landfall.report.marks;
 
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureTable;
-import io.landfall.contract.internal.figure.Value;
 import io.landfall.contract.internal.form.FormMark;
 import io.landfall.contract.internal.form.MarkValues;
 import io.landfall.contract.internal.form.MarkWord;
 import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.ledger.LedgerEntry;

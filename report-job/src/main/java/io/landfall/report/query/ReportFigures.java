@@ -12,7 +12,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.report.curated.MarkedRows;
 import io.landfall.report.curated.StoredRows;
-import io.landfall.report.job.ContractsInForce;
+import io.landfall.report.ledger.ContractsInForce;
 import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.ledger.FollowedDataset;
 import io.landfall.report.ledger.HadoopFiles;

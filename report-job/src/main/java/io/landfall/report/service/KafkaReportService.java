@@ -1,7 +1,7 @@
 package io.landfall.report.service;
 
-import io.landfall.report.job.Contracts;
 import io.landfall.report.job.ReportJob;
+import io.landfall.report.ledger.Contracts;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

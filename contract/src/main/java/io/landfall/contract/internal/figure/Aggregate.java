@@ -1,7 +1,9 @@
 package io.landfall.contract.internal.figure;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import java.util.Comparator;

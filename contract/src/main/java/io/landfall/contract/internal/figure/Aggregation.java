@@ -1,5 +1,7 @@
 package io.landfall.contract.internal.figure;
 
+import io.landfall.contract.internal.formula.Evaluator;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;

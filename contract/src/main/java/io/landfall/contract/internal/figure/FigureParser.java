@@ -1,9 +1,11 @@
 package io.landfall.contract.internal.figure;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.internal.formula.Parser;
 import io.landfall.contract.message.Message;

@@ -2,8 +2,10 @@ package io.landfall.contract.internal.figure;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.Parameters;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.message.Message;

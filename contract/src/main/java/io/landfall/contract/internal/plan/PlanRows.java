@@ -6,7 +6,7 @@ import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.figure.FigureTable.Line;
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.plan.PlanTable.Row;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.TotalRules;

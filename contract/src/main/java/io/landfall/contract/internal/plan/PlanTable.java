@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureSource;
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Notation;

@@ -1,12 +1,12 @@
 package io.landfall.contract.internal.summary;
 
-import io.landfall.contract.internal.figure.Evaluator;
-import io.landfall.contract.internal.figure.Value;
+import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.Node;
 import io.landfall.contract.internal.formula.Parser;
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.landfall.contract.internal.summary;
 
-import io.landfall.contract.internal.figure.NamedFigure;
+import io.landfall.contract.internal.formula.NamedFigure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

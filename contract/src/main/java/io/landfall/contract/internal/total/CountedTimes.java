@@ -1,6 +1,5 @@
 package io.landfall.contract.internal.total;
 
-
 /**
  * "The last value counts", in SQL that both Spark and PostgreSQL read; likewise the first one. An empty value replaces none, and a
  * row without a time is never the first or last.

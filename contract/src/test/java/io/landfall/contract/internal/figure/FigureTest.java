@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.FormulaException;
+import io.landfall.contract.internal.formula.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.landfall.contract.internal.figure;
+package io.landfall.contract.internal.formula;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Notation;

@@ -1,4 +1,4 @@
-package io.landfall.contract.internal.figure;
+package io.landfall.contract.internal.formula;
 
 /** A figure of the contract. Other figures and templates call it {@code [name]}. */
 public record NamedFigure(String name, String formula) {

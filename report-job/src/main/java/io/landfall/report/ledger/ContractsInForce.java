@@ -1,4 +1,4 @@
-package io.landfall.report.job;
+package io.landfall.report.ledger;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;

@@ -1,10 +1,6 @@
-package io.landfall.contract.internal.figure;
+package io.landfall.contract.internal.formula;
 
-import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaText.Kind;
-import io.landfall.contract.internal.formula.FunctionNames;
-import io.landfall.contract.internal.formula.Node;
-import io.landfall.contract.internal.formula.Parameters;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -20,8 +16,8 @@ import java.util.stream.Collectors;
 
 /** Calculates a formula of single values, with 34 digits. What is calculated from a missing value is missing for the same reason. */
 public final class Evaluator {
-    static final MathContext DIGITS = MathContext.DECIMAL128;
-    static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
+    public static final MathContext DIGITS = MathContext.DECIMAL128;
+    public static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
 
     /** Beyond this power of ten a number is undefined, so that no formula makes one that takes long to write. */
     private static final int MAX_EXPONENT = 100;
@@ -29,7 +25,7 @@ public final class Evaluator {
     /** Fewer than are calculated, so that 1 / 3 * 3 equals 1. */
     private static final MathContext COMPARED = new MathContext(30);
 
-    static final Value UNDEFINED = new Value.Missing(Message.of("figure.undefined"));
+    public static final Value UNDEFINED = new Value.Missing(Message.of("figure.undefined"));
     private static final Set<String> OF_SEVERAL = Set.of("SUM", "AVERAGE", "MIN", "MAX");
 
     private Evaluator() {}
@@ -77,7 +73,8 @@ public final class Evaluator {
                                 .with("hint", FunctionNames.nearest(call.text())));
     }
 
-    static BigDecimal literal(Node number) {
+    /** The value of a number in a formula. */
+    public static BigDecimal literal(Node number) {
         if (!number.text().matches("[-+]?[\\d.]{1,38}([eE][-+]?\\d\\d?)?")) {
             throw number.mistake(Message.of("figure.too-large"));
         }
