@@ -4,7 +4,33 @@
 @import java.util.Optional
 @param Texts texts
 @param OverviewTable table
-!{var periods = table.filledPeriods(); var senders = table.senders();}
+!{var periods = table.filledPeriods(); var senders = table.senders(); var columns = table.formColumns();}
+@if(!columns.isEmpty())
+  <section id="whole-form">
+    <h2>${texts.get("overview.form.whole")}</h2>
+    @for(LocalDate period : periods)
+      <details id="form-${period.toString()}" open="${period.equals(periods.get(0))}">
+        <summary>${table.title(period, texts)}</summary>
+        <div class="wide" tabindex="0" role="region" aria-label="${texts.get("overview.form.whole")}: ${table.title(period, texts)}">
+          <table>
+            <thead><tr>
+              <td></td>
+              @for(String column : columns)<th scope="col" class="number"><bdi>${table.totals().formulas().title(column)}</bdi></th>@endfor
+            </tr></thead>
+            <tbody>
+              @for(String line : table.totals().formLines())
+                <tr>
+                  <th scope="row"><bdi>${line}</bdi></th>
+                  @for(String column : columns)<td class="number">${table.totals().line(line, column, Optional.empty(), period).map(texts::number).orElse("–")}</td>@endfor
+                </tr>
+              @endfor
+            </tbody>
+          </table>
+        </div>
+      </details>
+    @endfor
+  </section>
+@endif
 <section id="by-line">
   <h2>${texts.get("overview.form.title")}: <bdi>${table.contract().titleOf(table.column().orElseThrow())}</bdi></h2>
   @for(LocalDate period : periods)
@@ -21,8 +47,8 @@
             @for(String line : table.totals().summed().lines())
               <tr>
                 <th scope="row"><bdi>${line}</bdi></th>
-                <td class="number"><b>@template.grid.total(figure = table.line(line, Optional.empty(), period).map(texts::number).orElse("–"), rows = table.rows(line, Optional.empty(), Optional.of(period)))</b></td>
-                @for(String sender : senders)<td class="number">@template.grid.total(figure = table.line(line, Optional.of(sender), period).map(texts::number).orElse("–"), rows = table.rows(line, Optional.of(sender), Optional.of(period)))</td>@endfor
+                <td class="number"><b>@template.grid.total(figure = table.line(line, Optional.empty(), period).map(texts::number).orElse("–"), rows = table.rowsOfLine(line, Optional.empty(), period))</b></td>
+                @for(String sender : senders)<td class="number">@template.grid.total(figure = table.line(line, Optional.of(sender), period).map(texts::number).orElse("–"), rows = table.rowsOfLine(line, Optional.of(sender), period))</td>@endfor
               </tr>
             @endfor
           </tbody>

@@ -5,8 +5,10 @@
 @import io.landfall.contract.edit.Attribute
 @import io.landfall.contract.edit.Edit
 @import io.landfall.contract.internal.summary.FixedForm
+@import io.landfall.contract.internal.summary.FormFormula
 @import java.util.List
 @import java.util.TreeSet
+@import java.util.stream.Collectors
 @param Texts texts
 @param EditorForm form
 @param boolean isOpen = false
@@ -37,6 +39,11 @@
           @endfor
         </select></label>
       @endfor
+    </div>
+    !{var titles = form.columns().stream().collect(Collectors.toMap(Column::name, Column::title));}
+    <p class="hint">${texts.get("overview.form.formulas.hint")}</p>
+    <div class="fields">
+      <label class="whole-row">${texts.get("overview.form.formulas")}<textarea data-member="formulas" rows="8" spellcheck="false">${declared.formulas().stream().map(text -> FormFormula.renamed(text, titles)).collect(Collectors.joining("\n"))}</textarea></label>
     </div>
   @endfor
 </details>

@@ -227,6 +227,24 @@ class OneTotalTest {
     }
 
     @Test
+    void theRatiosOfAFormAreThoseOfItsTotals() throws Exception {
+        formsWithRatios();
+
+        // 110 of 500 are 22 %, and the mean of the two shares is 20 %.
+        assertThat(overview())
+                .contains("Amount Price Wages 110 4 Costs 500 32 Share 22.0 12.5", "Share 22.0 10.0 30.0 –");
+    }
+
+    private void formsWithRatios() throws Exception {
+        start(
+                "additions",
+                "sums: [amount, price], total: amount",
+                "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Costs, Share], unsummed: [Share], formulas: ['[Share] = [Wages] / [Costs] * 100']}}\n");
+        store("North", "2026-02-28T12:00", "", "('Wages', 20, 1), ('Costs', 200, 2), ('Share', 10, 50)");
+        store("South", "2026-02-28T12:00", "", "('Wages', 90, 3), ('Costs', 300, 30), ('Share', 30, null)");
+    }
+
+    @Test
     void addsAFormLineByLine() throws Exception {
         forms();
 
@@ -239,7 +257,7 @@ class OneTotalTest {
     @Tag("heavy")
     @Tag("long")
     void aFormFitsEveryScreen() throws Exception {
-        forms();
+        formsWithRatios();
         overview();
         try (Browser browser = Browser.start(folder.resolve("browser"), false)) {
             browser.driver().get(offices.address(Offices.PAGE + "/overview"));

@@ -11,6 +11,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.contract.layout.FileRef;
@@ -18,6 +19,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
@@ -151,6 +153,31 @@ class SenderMessagesTest {
         StageEvent event = StageEvent.ofFile(file, offices.lone.clock.instant(), data);
         taken.add(event);
         offices.lone.job.take(event);
+    }
+
+    @Test
+    void sendsAnotherReceiptWithTheCellWhenAFormTurnsOutNotToAddUp() throws Exception {
+        post("contact", "sender=North&email=north@example.org&receipts=on");
+        at("2026-03-01T13:00");
+        seal(1, 0);
+        assertThat(mails()).singleElement().asString().contains("Your file is accepted");
+        Message cell = Message.of("arithmetic.cell")
+                .with("address", "G7")
+                .with("line", "Costs")
+                .with("column", "So far");
+        Message fault = Message.of("arithmetic.year")
+                .with("cell", cell)
+                .with("written", "21300.5")
+                .with("expected", "1350");
+
+        seal(
+                2,
+                0,
+                new CheckList(List.of(new Check(Check.Kind.YEAR_TO_DATE, Check.State.FAILS, fault)))
+                        .reasons()
+                        .get(0));
+
+        assertThat(mails()).singleElement().asString().contains("does not add up", "Cell G7", "21,300.5", "1350");
     }
 
     @Test

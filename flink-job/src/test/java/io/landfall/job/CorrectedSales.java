@@ -65,13 +65,19 @@ final class CorrectedSales implements AutoCloseable {
     }
 
     CorrectedSales(Path scratch, String series, boolean hasKey, String format, String typeOfDay) throws IOException {
+        this(
+                scratch,
+                CONTRACT.formatted(
+                        ", {property: landfall.format, value: " + format + "}"
+                                + (series.isEmpty() ? "" : ", {property: landfall.series, value: " + series + "}"),
+                        hasKey,
+                        typeOfDay));
+    }
+
+    /** With any contract whose id is {@link #DATASET}. */
+    CorrectedSales(Path scratch, String contract) throws IOException {
         this.folder = Files.createDirectory(scratch.resolve("folder"));
         this.job = new DirectJob(folder, scratch, Progress.NONE);
-        String contract = CONTRACT.formatted(
-                ", {property: landfall.format, value: " + format + "}"
-                        + (series.isEmpty() ? "" : ", {property: landfall.series, value: " + series + "}"),
-                hasKey,
-                typeOfDay);
         job.apply(new ContractReader.Document("sales.odcs.yaml", contract.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -80,10 +86,20 @@ final class CorrectedSales implements AutoCloseable {
     }
 
     void send(String name, byte[] content) throws Exception {
+        put(name, content);
+        process(name);
+    }
+
+    void put(String name, byte[] content) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
         Path file = Files.write(folder.resolve(name), content);
         Files.setLastModifiedTime(
                 file, FileTime.from(Instant.parse("2026-05-01T00:00:00Z").plusSeconds(60L * events++)));
-        job.process(new FolderAtRest(folder).scan(job.contract(DATASET), Set.of(name)));
+    }
+
+    /** Has files of the folder arrive together. */
+    void process(String... names) throws Exception {
+        job.process(new FolderAtRest(folder).scan(job.contract(DATASET), Set.of(names)));
     }
 
     /** Takes names and values of arguments in turn. */

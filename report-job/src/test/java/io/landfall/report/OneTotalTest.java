@@ -165,6 +165,19 @@ class OneTotalTest {
     }
 
     @Test
+    void theRatiosOfAFormAreThoseOfItsTotals() throws IOException {
+        history.apply(TestHistory.CONTRACT.replace("booked, category: item", "booked, sums: [quantity]")
+                + "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages, Costs, Share], unsummed: [Share],"
+                + " formulas: ['[Share] = [Wages] / [Costs] * 100', '[price] = 5500 / [quantity]']}}\n");
+        history.accept("1.csv", 1, "North", "2026-02-28T12:00", "'Wages', 20, 1", "'Costs', 200, 1", "'Share', 10, 1");
+        history.accept("2.csv", 1, "South", "2026-02-28T12:00", "'Wages', 90, 1", "'Costs', 300, 1", "'Share', 30, 1");
+
+        assertThat(document("table-totals"))
+                .containsSequence("Wages|110", "Costs|500", "Share|22.0")
+                .containsSequence("Wages|50.0", "Costs|11.0", "Share|250.0");
+    }
+
+    @Test
     void anOpeningBalanceIsThatOfTheFirstPeriod() throws IOException {
         history.apply(
                 TestHistory.CONTRACT.replace("booked, category: item", "booked, sums: [quantity], first: [price]")

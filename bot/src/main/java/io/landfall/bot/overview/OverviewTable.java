@@ -10,6 +10,7 @@ import io.landfall.bot.totals.Summed;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
@@ -89,9 +90,19 @@ public record OverviewTable(
 
     /** One line of a form in a period, for a sender or all; empty if it has no value there. */
     public Optional<BigDecimal> line(String line, Optional<String> sender, LocalDate period) {
-        return Optional.of(totals.total(line, sender, Optional.of(period)))
-                .filter(total -> total.rows() > 0)
-                .flatMap(totals.summed()::figure);
+        return totals.line(line, column.orElseThrow(), sender, period);
+    }
+
+    /** The rows behind such a line; a ratio is no total of its own rows. */
+    public Optional<RowSelection> rowsOfLine(String line, Optional<String> sender, LocalDate period) {
+        return rows(line, sender, Optional.of(period))
+                .filter(any -> !totals.formulas().calculates(line, column.orElseThrow()));
+    }
+
+    /** The columns of a form with formulas, if it has several. */
+    public List<String> formColumns() {
+        List<String> columns = totals.formulas().columns();
+        return FormFormulas.areIn(contract) && columns.size() > 1 ? columns : List.of();
     }
 
     /** The rows of the total of a unit or line, for a sender or all, in a period or all. */

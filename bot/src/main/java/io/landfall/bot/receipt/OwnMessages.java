@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 public final class OwnMessages {
     private static final Pattern OWN = Pattern.compile(
-            "(reading|sheet|left-out|text|format|incomplete|xlsx|xml|json|dbf|avro|parquet|zip|companion)\\..*"
+            "(arithmetic|reading|sheet|left-out|text|format|incomplete|xlsx|xml|json|dbf|avro|parquet|zip|companion)\\..*"
                     + "|note\\.(missing-columns|unknown-columns|zip-left-out|oversized)"
                     + "|file\\.((missing|unexpected)-columns|(no|few|many)-rows|many-rejected|many-keys|checksum|no-checksum)"
                     + "|correction\\.(note\\.(replaced|edited)|bad-lines?|too-long|none|done|not-taken|unknown-file)|wait\\.(rest|companions|data-file)|draft\\.no-table");

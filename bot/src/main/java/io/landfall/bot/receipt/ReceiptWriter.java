@@ -6,6 +6,7 @@ import io.landfall.bot.file.ShownState;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.FileTotals;
 import io.landfall.bot.totals.KeptFileTotals;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.total.Measure;
@@ -23,7 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes receipts. One says nothing about any other file: a file that looks unusual beside others is simply stored. */
+/** Writes receipts. One says nothing about files of other senders: a file that looks unusual beside others is simply stored. */
 public final class ReceiptWriter {
     private static final int MAX_LINES = 10;
 
@@ -44,7 +45,8 @@ public final class ReceiptWriter {
                     texts.get("return.headline"),
                     List.of(),
                     List.of(returned.get().comment()),
-                    true);
+                    true,
+                    false);
         }
         ShownState outcome = outcome(file);
         List<Receipt.Line> lines = new ArrayList<>();
@@ -52,6 +54,7 @@ public final class ReceiptWriter {
         boolean isComplete = true;
         if (outcome.is(ShownState.STORED, ShownState.PARTLY, ShownState.EMPTY)) {
             lines.addAll(counts(file.rows(), texts));
+            remarks.addAll(wrongCells(file));
             remarks.addAll(file.notes());
             Optional<FileTotals> known = totals(file);
             isComplete = known.isPresent();
@@ -72,12 +75,25 @@ public final class ReceiptWriter {
                 .map(run -> texts.said(run.title()) + ". ")
                 .orElse("");
         return new Receipt(
-                verdict + texts.get("receipt." + outcome.word(), file.rows().quarantined()),
+                wrongCells(file).isEmpty()
+                        ? verdict
+                                + texts.get(
+                                        "receipt." + outcome.word(), file.rows().quarantined())
+                        : texts.get("receipt.wrong-cells"),
                 lines,
                 sentences.isEmpty() && outcome.is(ShownState.FAILED, ShownState.WAITING)
                         ? List.of(texts.get("receipt.ask"))
                         : sentences,
-                isComplete);
+                isComplete,
+                !wrongCells(file).isEmpty());
+    }
+
+    /** Where a form that counts does not add up, unless the owner has confirmed it. */
+    static List<Message> wrongCells(FileView file) {
+        return file.unusual().stream()
+                .filter(any -> file.counts())
+                .flatMap(note -> CheckList.wrongCells(note).stream())
+                .toList();
     }
 
     /** The state of a file as its sender sees it. */

@@ -153,6 +153,7 @@ public final class SendReceipts implements EventReaction, WorkbookOrders.Recipie
                 " ",
                 file.content(),
                 outcome.word()
+                        + (ReceiptWriter.wrongCells(file).isEmpty() ? "" : ":wrong-cells")
                         + file.known()
                                 .runVerdict()
                                 .map(run -> ":" + run.verdict())

@@ -2,9 +2,11 @@ package io.landfall.bot.totals;
 
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.schedule.DeliveryRules;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -26,6 +28,8 @@ public final class SenderTotals {
     private final DeliveryRules periods;
     private final Summed summed;
     private final boolean byDates;
+    private final FormFormulas formulas;
+    private final Map<String, SenderTotals> otherColumns = new HashMap<>();
     private final Map<Key, Sum> cells = new HashMap<>();
     private final Map<Key, Arrival> arrivals = new HashMap<>();
     private final Map<String, Map<Key, Total>> byUnit = new ConcurrentHashMap<>();
@@ -62,6 +66,7 @@ public final class SenderTotals {
         this.periods = periods;
         this.summed = summed;
         this.byDates = byDates;
+        this.formulas = FormFormulas.of(rules.contract());
         summed.cells().stream()
                 .collect(Collectors.groupingBy(Cell::file, Collectors.toMap(this::key, Cell::rows, Long::sum)))
                 .forEach((file, rows) -> add(rules, file, rows));
@@ -132,6 +137,32 @@ public final class SenderTotals {
     /** The rows of a sender in a period. */
     public Sum of(String sender, LocalDate period) {
         return cells.getOrDefault(new Key(sender, period), new Sum(0, false));
+    }
+
+    /** Takes the totals of another column of a form, before anyone reads these. */
+    void addColumn(String column, SenderTotals totals) {
+        otherColumns.put(column, totals);
+    }
+
+    public FormFormulas formulas() {
+        return formulas;
+    }
+
+    /** The declared lines of a form, and then the new ones. */
+    public List<String> formLines() {
+        return Stream.concat(formulas.lines().stream(), summed.lines().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** A cell of a form in a period, for a sender or all. A form without formulas has only the column of these totals. */
+    public Optional<BigDecimal> line(String line, String column, Optional<String> sender, LocalDate period) {
+        return formulas.shown(line, column, (input, number) -> {
+            SenderTotals totals = otherColumns.getOrDefault(number, this);
+            return Optional.of(totals.total(input, sender, Optional.of(period)))
+                    .filter(total -> total.rows() > 0)
+                    .flatMap(totals.summed::figure);
+        });
     }
 
     /** The total of a unit for a sender or all, in a period or all. */

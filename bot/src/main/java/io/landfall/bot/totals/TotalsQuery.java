@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
@@ -56,7 +57,20 @@ final class TotalsQuery {
                     List.of());
             return new SenderTotals(rules, periods, none, rules.time().isPresent() || rules.isSnapshots(), displaced);
         }
-        RowTotals totals = new RowTotals(table.get(), "true", rules.time(), column);
+        SenderTotals totals = addUp(table.get(), column, displaced);
+        if (column.isPresent() && FormFormulas.areIn(contract)) {
+            for (Measure other : rules.measures()) {
+                if (!other.column().equals(column.get())) {
+                    totals.addColumn(other.column(), addUp(table.get(), Optional.of(other.column()), List.of()));
+                }
+            }
+        }
+        return totals;
+    }
+
+    private SenderTotals addUp(PublishedTable table, Optional<String> column, List<Version> displaced)
+            throws SQLException {
+        RowTotals totals = new RowTotals(table, "true", rules.time(), column);
         return new SenderTotals(
                 rules, periods, totals.byPeriod(periods.every()), totals.time().isPresent(), displaced);
     }

@@ -63,10 +63,10 @@
 
   function fixedForm(card) {
     const by = all("input:checked", card).map((box) => box.value);
-    const { lines, months } = members(card);
+    const { lines, months, formulas = "" } = members(card);
     const having = (rule) => all("[data-line]", card).filter((choice) => choice.value === rule).map((choice) => choice.dataset.line);
     const rules = { first: having("first"), last: having("last"), unsummed: having("unsummed") };
-    return by.length ? { by, lines: split(lines, "\n"), months: Number(months), ...rules } : "";
+    return by.length ? { by, lines: split(lines, "\n"), months: Number(months), formulas: split(formulas, "\n"), ...rules } : "";
   }
 
   // A column is summarised in one way.

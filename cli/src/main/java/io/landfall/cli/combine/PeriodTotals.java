@@ -3,6 +3,7 @@ package io.landfall.cli.combine;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.text.UntrustedText;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -58,19 +60,24 @@ record PeriodTotals(List<List<Object>> columns) {
                         .toList();
         List<List<Object>> columns = new ArrayList<>();
         columns.add(column(month, lines.stream(), ""));
-        for (Measure measure : rules.measures()) {
-            Map<String, Object> totals = new HashMap<>();
-            for (Figure figure : table.figures()) {
-                BigDecimal total = figure.months().get(month);
-                if (figure.measure().equals(measure) && total != null) {
-                    totals.put(
-                            FixedForm.key(figure.unit()),
-                            number(total, total.stripTrailingZeros().scale()));
-                }
+        Map<List<String>, BigDecimal> totals = new HashMap<>();
+        for (Figure figure : table.figures()) {
+            BigDecimal total = figure.months().get(month);
+            if (total != null) {
+                totals.put(
+                        List.of(FixedForm.key(figure.unit()), figure.measure().column()), total.stripTrailingZeros());
             }
+        }
+        BiFunction<String, String, Optional<BigDecimal>> plain =
+                (line, column) -> Optional.ofNullable(totals.get(List.of(FixedForm.key(line), column)));
+        FormFormulas formulas = FormFormulas.of(table.contract());
+        for (String name : formulas.columns()) {
             columns.add(column(
-                    UntrustedText.line(table.contract().titleOf(measure.column()), MAX_TITLE_LENGTH),
-                    lines.stream().map(line -> totals.getOrDefault(FixedForm.key(line), "–")),
+                    UntrustedText.line(formulas.title(name), MAX_TITLE_LENGTH),
+                    lines.stream()
+                            .map(line -> formulas.shown(line, name, plain)
+                                    .map(total -> number(total, total.scale()))
+                                    .orElse("–")),
                     ""));
         }
         return new PeriodTotals(columns);

@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.ReportBinding;
+import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.message.Message;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -96,6 +99,9 @@ final class DatasetEdits {
         JsonNode before = editor.property(root, FixedForm.PROPERTY);
         JsonNode value = edit.to().deepCopy();
         if (value instanceof ObjectNode form) {
+            form.set(
+                    "formulas",
+                    withColumnNames(form.has("formulas") ? form.path("formulas") : before.path("formulas")));
             form.removeIf(ContractEditor::isEmpty);
             if (before.has("by")
                     && !before.path("by").equals(form.path("by"))
@@ -112,6 +118,20 @@ final class DatasetEdits {
                 && report.path("form").asText().equals(ReportBinding.CONSOLIDATED_FORM)) {
             report.put("form", ReportBinding.TABLE_FORM);
         }
+    }
+
+    /** People call columns by their titles, which may change. */
+    private ArrayNode withColumnNames(JsonNode formulas) {
+        Map<String, String> names = new HashMap<>();
+        editor.columns()
+                .forEach(column ->
+                        names.put(ColumnEdits.title(column), column.path("name").asText()));
+        editor.columns()
+                .forEach(column -> names.put(
+                        column.path("name").asText(), column.path("name").asText()));
+        ArrayNode renamed = root.arrayNode();
+        formulas.forEach(formula -> renamed.add(FormFormula.renamed(formula.asText(), names)));
+        return renamed;
     }
 
     void reportLanguage(String language) {
@@ -194,6 +214,9 @@ final class DatasetEdits {
             keepSummaries(overview);
             editor.setProperty(root, OVERVIEW, overview);
         }
+        if (editor.property(root, FixedForm.PROPERTY).path("formulas") instanceof ArrayNode formulas) {
+            formulas.removeIf(formula -> hasLostColumn(FormulaText.names(formula.asText()), dropped));
+        }
         JsonNode report = editor.property(root, REPORT);
         if (List.of("table-summary", ReportBinding.TABLE_FORM, ReportBinding.CONSOLIDATED_FORM)
                         .contains(report.path("form").asText())
@@ -201,6 +224,13 @@ final class DatasetEdits {
             roles.removeIf(column -> dropped.containsKey(column.asText()));
             keepIf(roles, "time", TIMES);
         }
+    }
+
+    private boolean hasLostColumn(List<String> names, Map<String, JsonNode> dropped) {
+        return names.stream()
+                        .allMatch(name -> dropped.containsKey(name)
+                                || editor.findColumn(name).isPresent())
+                && !names.stream().allMatch(name -> isColumn(root.textNode(name), "integer|number"));
     }
 
     private void keepSummaries(ObjectNode overview) {

@@ -131,14 +131,16 @@ public final class EditWords {
                         edit.texts().stream().map(contract.contract()::titleOf).toList(), MAX_NAMED);
             case SERIES -> contract.contract().series().map(SeriesWords::of).orElse(Message.NONE);
             case FIXED_FORM ->
-                Message.of("lines.by")
-                        .with(
-                                "columns",
-                                value.path("by")
-                                        .valueStream()
-                                        .map(JsonNode::asText)
-                                        .map(contract.contract()::titleOf)
-                                        .toList());
+                withFormulas(
+                        value.path("formulas").size(),
+                        Message.of("lines.by")
+                                .with(
+                                        "columns",
+                                        value.path("by")
+                                                .valueStream()
+                                                .map(JsonNode::asText)
+                                                .map(contract.contract()::titleOf)
+                                                .toList()));
             case SENDERS -> Phrases.first(value.findValuesAsText("name"), MAX_NAMED);
             case EXPECTED ->
                 Message.of("edit.expected")
@@ -189,5 +191,11 @@ public final class EditWords {
             case "ru" -> Message.of("edit.choice.russian");
             default -> Message.text(word);
         };
+    }
+
+    private static Message withFormulas(int count, Message form) {
+        return count == 0
+                ? form
+                : Message.all(List.of(form, Message.of("arithmetic.count").with("count", count)));
     }
 }

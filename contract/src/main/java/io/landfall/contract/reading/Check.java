@@ -34,6 +34,10 @@ public record Check(
         COLUMNS_CONTINUE,
         /** The file's number of rows, dates and sizes of numbers are like those of its neighbours. Its notes have the reasons. */
         USUAL,
+        /** The totals and ratios of a fixed form follow from its other figures. */
+        FORM_ARITHMETIC,
+        /** The year to date of a fixed form follows from its sender's earlier periods. */
+        YEAR_TO_DATE,
         /** The file shares no more rows with others that count than their series explains. Derived from the dataset, never stored. */
         NOTHING_TWICE,
         /** The file counts as it is in the folder, or a decision says why not. Derived from the dataset, never stored. */

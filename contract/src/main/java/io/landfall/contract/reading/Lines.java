@@ -15,6 +15,7 @@ import java.util.Map;
  * @param groups for each level from the top, the line that names each group and its last line, such as {@code 4-9,10-12}
  * @param continued those of the skipped records whose texts are added to the row above, in the same notation
  * @param headings the name of each group in a text or above the header, by its line
+ * @param rows of a fixed form with formulas: the line of each row, so that a check can name its cells
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Lines(
@@ -25,7 +26,8 @@ public record Lines(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeftOut> leftOut,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> groups,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String continued,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> headings) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> headings,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Long> rows) {
     /** For formats in which every record is a row. */
     public static final Lines NONE = new Lines(0, 0, 1, "", List.of());
 
@@ -34,11 +36,30 @@ public record Lines(
         leftOut = List.copyOf(leftOut);
         groups = List.copyOf(groups);
         headings = Map.copyOf(headings);
+        rows = List.copyOf(rows);
+    }
+
+    /** Without the lines of its rows. */
+    public Lines(
+            long header,
+            int headerRows,
+            long body,
+            String skipped,
+            List<LeftOut> leftOut,
+            List<String> groups,
+            String continued,
+            Map<String, String> headings) {
+        this(header, headerRows, body, skipped, leftOut, groups, continued, headings, List.of());
     }
 
     /** Without groups. */
     public Lines(long header, int headerRows, long body, String skipped, List<LeftOut> leftOut) {
         this(header, headerRows, body, skipped, leftOut, List.of(), "", Map.of());
+    }
+
+    /** The same with other {@link #rows}. */
+    public Lines withRows(List<Long> lines) {
+        return new Lines(header, headerRows, body, skipped, leftOut, groups, continued, headings, lines);
     }
 
     /** The groups of a level from 1; empty if it has none. */

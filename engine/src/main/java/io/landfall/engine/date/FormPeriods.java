@@ -9,6 +9,7 @@ import io.landfall.engine.question.TitleQuestions;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.source.UnreadableFileException;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -46,6 +47,11 @@ public final class FormPeriods {
     /** The months of the period in a title: 0 if it is shorter than one, and empty for the last day of a month. */
     public static Optional<Integer> months(String title) {
         return new DatedText(DateSource.TITLE, title).months();
+    }
+
+    /** The last month of the period in a title, if that needs no question. */
+    public static Optional<YearMonth> lastMonth(String title) {
+        return new DatedText(DateSource.TITLE, title).stated().map(stated -> YearMonth.from(stated.date()));
     }
 
     /** A month may lack some days off. Where day and month can be swapped, the shortest reading counts. */

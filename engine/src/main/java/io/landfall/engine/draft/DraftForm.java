@@ -13,8 +13,12 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormFormula.Over;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure.Summary;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.total.UnitTotals;
+import io.landfall.engine.check.FormCells;
 import io.landfall.engine.date.FormPeriods;
 import io.landfall.engine.draft.TitleEdits.Role;
 import io.landfall.engine.layout.form.FormLines;
@@ -28,15 +32,12 @@ import io.landfall.engine.layout.title.TitleRoles;
 import io.landfall.engine.layout.title.TitleRoles.Guess;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.engine.value.Vocabulary.Meaning;
-import io.landfall.engine.value.WrittenNumber;
-import io.landfall.format.record.Row;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -105,19 +106,22 @@ final class DraftForm {
         if (lines.isEmpty() || lines.size() > UnitTotals.MAX_UNITS) {
             return Optional.empty();
         }
-        List<Column> figures = figures(by);
-        List<Sample> down = new ArrayList<>();
-        List<Sample> across = new ArrayList<>();
-        for (FileSample.Table table : tables.subList(0, Math.min(tables.size(), MAX_SENDERS))) {
-            List<List<Double>> cells = cells(table, by, lines, figures);
-            IntStream.range(0, lines.size()).forEach(line -> across.add(new Sample(line, cells.get(line))));
-            IntStream.range(0, figures.size())
-                    .forEach(at -> down.add(new Sample(
-                            at, cells.stream().map(line -> line.get(at)).toList())));
-        }
-        List<Edit> edits = new ArrayList<>(List.of(
-                FormLines.declaring(by, lines, FormSummaries.ofLines(lines, down)),
-                Edit.of("", Attribute.CATEGORY, "")));
+        List<String> numbers = FormFormulas.numbers(plain).stream()
+                .filter(name -> !by.contains(name))
+                .toList();
+        DraftFormulas formulas = new DraftFormulas(lines, numbers);
+        List<FormCells> forms = read(formulas, by, numbers);
+        List<String> ratios = formulas.ratios(Over.COLUMNS, names(figures(by)));
+        List<Column> figures = figures(by).stream()
+                .filter(column -> !ratios.contains(column.name()))
+                .toList();
+        List<Summary> summaries =
+                new ArrayList<>(FormSummaries.ofLines(lines, samples(forms, Over.LINES, lines, names(figures))));
+        List<String> amounts = new ArrayList<>(lines);
+        amounts.removeAll(FormSummaries.having(Summary.NONE, lines, summaries));
+        formulas.ratios(Over.LINES, amounts).forEach(line -> summaries.set(lines.indexOf(line), Summary.NONE));
+        List<Edit> edits = new ArrayList<>(
+                List.of(FormLines.declaring(by, lines, summaries), Edit.of("", Attribute.CATEGORY, "")));
         for (String name : by) {
             edits.add(Edit.of(name, Attribute.TYPE, "string"));
             edits.add(Edit.of(name, Attribute.REQUIRED, false));
@@ -128,7 +132,8 @@ final class DraftForm {
         }
         addSenders();
         addPeriod();
-        addTotals(figures, across);
+        addTotals(figures, samples(forms, Over.COLUMNS, names(figures), lines));
+        addToForm("formulas", formulas.all(editor.contract()));
         return Optional.of(new String(editor.document(), StandardCharsets.UTF_8));
     }
 
@@ -212,9 +217,8 @@ final class DraftForm {
     /** The length that most periods have, or else the shortest, so that the others ask. */
     private void addLength(List<Integer> lengths) {
         int months = commonFirst(lengths.stream().sorted().toList()).findFirst().orElse(1);
-        if (months != 1
-                && new Attributes(editor.document()).of(Attribute.FIXED_FORM).to() instanceof ObjectNode form) {
-            Edits.apply(List.of(Edit.of("", Attribute.FIXED_FORM, form.put("months", months))), editor);
+        if (months != 1) {
+            addToForm("months", months);
         }
     }
 
@@ -281,34 +285,59 @@ final class DraftForm {
                 .toList();
     }
 
-    /** The figures of each line in one table. */
-    private List<List<Double>> cells(
-            FileSample.Table table, List<String> by, List<String> lines, List<Column> figures) {
-        List<Integer> naming = fields(table, by);
-        List<List<Integer>> places = figures.stream()
-                .map(column -> fields(table, List.of(column.name())))
-                .toList();
-        Map<String, List<Double>> byLine = new HashMap<>();
-        for (Row row : table.rows().head()) {
-            byLine.putIfAbsent(
-                    FixedForm.key(FormLines.name(row, naming)),
-                    places.stream()
-                            .map(place -> place.stream()
-                                    .flatMap(field -> WrittenNumber.of(row.text(field)).stream())
-                                    .flatMap(number -> number.value(".").stream())
-                                    .mapToDouble(BigDecimal::doubleValue)
-                                    .sum())
-                            .toList());
+    /** Gives the first tables to the formulas, and returns their figures. */
+    private List<FormCells> read(DraftFormulas formulas, List<String> by, List<String> numbers) {
+        List<FormCells> forms = new ArrayList<>();
+        for (FileSample.Table table : tables.subList(0, Math.min(tables.size(), MAX_SENDERS))) {
+            Map<String, Integer> places = new LinkedHashMap<>();
+            numbers.forEach(name -> fields(table, List.of(name)).stream()
+                    .filter(field -> field >= 0)
+                    .forEach(field -> places.put(name, field)));
+            forms.add(formulas.add(
+                    table,
+                    fields(table, by),
+                    places,
+                    month(table.found().form().orElseThrow().title())));
         }
-        return lines.stream()
-                .map(line -> byLine.getOrDefault(FixedForm.key(line), Collections.nCopies(figures.size(), 0.0)))
+        return forms;
+    }
+
+    private static Optional<YearMonth> month(Title title) {
+        return TitleRoles.period(title).stream()
+                .flatMap(guess -> title.find(guess.place(), true).stream())
+                .flatMap(text -> FormPeriods.lastMonth(text).stream())
+                .findFirst();
+    }
+
+    /** A sample of some lines for each form and column, or one of some columns for each form and line. */
+    private static List<Sample> samples(List<FormCells> forms, Over over, List<String> names, List<String> places) {
+        return forms.stream()
+                .flatMap(form -> IntStream.range(0, places.size())
+                        .mapToObj(at -> new Sample(
+                                at,
+                                names.stream()
+                                        .map(name -> over == Over.LINES
+                                                ? form.number(name, places.get(at))
+                                                : form.number(places.get(at), name))
+                                        .toList())))
                 .toList();
+    }
+
+    private static List<String> names(List<Column> some) {
+        return some.stream().map(Column::name).toList();
+    }
+
+    private void addToForm(String key, Object value) {
+        if (new Attributes(editor.document()).of(Attribute.FIXED_FORM).to() instanceof ObjectNode form) {
+            form.set(key, Json.mapper().valueToTree(value));
+            Edits.apply(List.of(Edit.of("", Attribute.FIXED_FORM, form)), editor);
+        }
     }
 
     /** Balances and running totals are not added over time. */
     private void addTotals(List<Column> figures, List<Sample> samples) {
         DatasetContract contract = editor.contract();
-        List<String> names = figures.stream().map(Column::name).toList();
+        List<String> names = names(figures);
         List<Summary> summaries =
                 FormSummaries.ofColumns(figures.stream().map(Column::source).toList(), samples);
         if (summaries.stream().allMatch(Summary.SUM::equals)

@@ -74,6 +74,11 @@ final class FilledRows {
         }
 
         @Override
+        public String formula(int field) {
+            return row.formula(field);
+        }
+
+        @Override
         public boolean hasSum() {
             return row.hasSum();
         }

@@ -221,7 +221,7 @@ public final class TableFinder {
         Table table = new Table(
                 head.entry(),
                 head.syntax(),
-                lines,
+                FormLines.numbered(lines, rows, contract),
                 lengths.fields(
                                 columns.ofField(),
                                 decisions,

@@ -80,6 +80,7 @@ public final class Vocabulary {
         INDICATOR,
         LINE_CODE,
         RUNNING,
+        YEAR_TO_DATE,
         STANDING,
         HELD,
         MOVED,

@@ -6,6 +6,7 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Closing;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.ImpossibleStepException;
@@ -79,15 +80,16 @@ public final class Commits {
     /** Commits steps under the contract in force. A cause whose id is not empty commits once, and then returns the same change. */
     public Committed commit(String dataset, Change.Cause cause, List<? extends Step> steps)
             throws IOException, ImpossibleStepException {
-        return withCorrections(
-                dataset, locked(dataset, transaction -> transaction.command(cause, steps, List.of())), false);
+        Committed done = locked(dataset, transaction -> transaction.command(cause, steps, List.of()));
+        return withOutdatedChecks(dataset, withCorrections(dataset, done, false));
     }
 
     /** The same with the entry of a generation without rows, which the caller has claimed. */
     public Committed commit(String dataset, Change.Cause cause, List<? extends Step> steps, LedgerEntry.Builder own)
             throws IOException, ImpossibleStepException {
         LedgerEntry entry = own.time(LedgerEntry.SEALED, cause.at()).build();
-        return locked(dataset, transaction -> transaction.command(cause, steps, List.of(entry)));
+        return withOutdatedChecks(
+                dataset, locked(dataset, transaction -> transaction.command(cause, steps, List.of(entry))));
     }
 
     /** What the command with this id has committed, if anything. */
@@ -105,7 +107,8 @@ public final class Commits {
                         && !entry.contractSha256().equals(sealed.change().contract()))
                 .map(entry -> entry.file().fileId())
                 .collect(Collectors.toSet());
-        return overtaken.isEmpty() ? sealed : withOutdatedRows(dataset, sealed, overtaken::contains);
+        return withOutdatedChecks(
+                dataset, overtaken.isEmpty() ? sealed : withOutdatedRows(dataset, sealed, overtaken::contains));
     }
 
     /** The same for a caller that can't land claims. What the ledger lacks is left to {@link #catchUp}. */
@@ -115,8 +118,23 @@ public final class Commits {
 
     /** Takes up the contract in force, and completes what a lost process has left. */
     public Committed catchUp(String dataset) throws IOException {
-        return withOutdatedRows(
-                dataset, withCorrections(dataset, locked(dataset, Transaction::catchUp), true), path -> true);
+        Committed done = withCorrections(dataset, locked(dataset, Transaction::catchUp), true);
+        return withOutdatedChecks(dataset, withOutdatedRows(dataset, done, path -> true));
+    }
+
+    /** Costs no read and no lock unless the dataset is a form. */
+    private Committed withOutdatedChecks(String dataset, Committed done) throws IOException {
+        DatasetWriter writer = of(dataset).writer();
+        if (!writer.isForm()) {
+            return done;
+        }
+        List<Version> outdated = locked(dataset, transaction -> {
+            DatasetState state = transaction.state();
+            return writer.comparing().forms().outdated(state);
+        });
+        List<Claim> claims = new ArrayList<>(done.claims());
+        claims.addAll(new OutdatedRows(hdfs, this).claimForChecks(outdated));
+        return new Committed(done.change(), done.events(), claims);
     }
 
     private Committed withCorrections(String dataset, Committed done, boolean catchesUp) throws IOException {

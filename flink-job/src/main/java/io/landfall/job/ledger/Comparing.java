@@ -31,12 +31,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What decides about a dataset under one contract. */
-record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
+record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForms forms) {
     static Comparing under(DatasetContract contract, Hdfs hdfs, DatasetState state) {
         Rules rules = new Rules(contract);
         StoredVersionRows rows = new StoredVersionRows(hdfs, rules);
         rows.know(state.versions());
-        return new Comparing(rules, rows, new Decide(rules, rows));
+        return new Comparing(rules, rows, new Decide(rules, rows), new CheckedForms(hdfs, contract, rows));
     }
 
     DatasetContract contract() {

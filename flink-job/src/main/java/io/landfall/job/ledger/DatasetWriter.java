@@ -34,6 +34,7 @@ final class DatasetWriter {
     private @Nullable ChangeLog log;
     private @Nullable Comparing comparing;
     private volatile boolean mayHaveUnadopted = true;
+    private volatile boolean isForm;
 
     DatasetWriter(Hdfs hdfs, String dataset) {
         this.hdfs = hdfs;
@@ -124,6 +125,7 @@ final class DatasetWriter {
             if (contract.isPresent()) {
                 if (comparing == null || !comparing.contract().sha256().equals(hash)) {
                     comparing = Comparing.under(contract.get(), hdfs, log().state());
+                    isForm = contract.get().overview().summaries().form().isPresent();
                 }
                 return comparing;
             }
@@ -134,6 +136,11 @@ final class DatasetWriter {
     /** What {@link #comparing} found last. */
     Comparing lastComparing() throws IOException {
         return comparing == null ? comparing() : comparing;
+    }
+
+    /** Whether the contract that {@link #comparing} found is that of a fixed form. Needs no lock. */
+    boolean isForm() {
+        return isForm;
     }
 
     /** Who applied the contract that {@link #comparing} found. */

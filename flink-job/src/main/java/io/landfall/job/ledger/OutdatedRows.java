@@ -12,6 +12,7 @@ import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.OlderContracts;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -132,32 +134,47 @@ public final class OutdatedRows {
 
     /** Claims a generation for the outdated versions at some paths. */
     public List<Claim> claim(DatasetContract contract, Predicate<String> paths) throws IOException {
+        LastingAnswers lasting = LastingAnswers.read(hdfs, contract.dataset());
+        return claim(
+                under(contract).stream()
+                        .filter(version -> paths.test(version.path()))
+                        .toList(),
+                COMMAND,
+                (version, entry) -> new Terms(
+                        contract.sha256(),
+                        entry.corrections(),
+                        entry.allAnswers(),
+                        lasting.forFile(version.name()),
+                        false));
+    }
+
+    private List<Claim> claim(List<Version> versions, String command, BiFunction<Version, LedgerEntry, Terms> terms)
+            throws IOException {
         List<Claim> claims = new ArrayList<>();
         KnownFiles files = new KnownFiles(hdfs);
-        ReadAgain reading = new ReadAgain(hdfs, COMMAND);
-        LastingAnswers lasting = LastingAnswers.read(hdfs, contract.dataset());
-        for (Version version : under(contract)) {
+        ReadAgain reading = new ReadAgain(hdfs, command);
+        for (Version version : versions) {
             try {
-                if (claims.size() < MAX_VERSIONS && paths.test(version.path()) && canBeRead(files, version)) {
-                    claims.add(reading.claim(
-                            version,
-                            false,
-                            entry -> new Terms(
-                                    contract.sha256(),
-                                    entry.corrections(),
-                                    entry.allAnswers(),
-                                    lasting.forFile(version.name()),
-                                    false)));
+                if (claims.size() < MAX_VERSIONS && canBeRead(files, version)) {
+                    claims.add(reading.claim(version, false, entry -> terms.apply(version, entry)));
                 }
             } catch (NotPossibleException | FileNotFoundException | UncheckedIOException e) {
                 LOG.warn(
-                        "the version {} of {} keeps the rows of an earlier contract for now: {}",
+                        "the version {} of {} is not processed again for now: {}",
                         version.id(),
-                        contract.dataset(),
+                        version.stored().file().dataset(),
                         e.getMessage());
             }
         }
         return claims;
+    }
+
+    /** Claims a generation with the same rows for versions whose {@linkplain CheckedForms checks} are outdated. */
+    List<Claim> claimForChecks(List<Version> versions) throws IOException {
+        return claim(
+                versions,
+                Reprocessing.FOLLOWS + "of other forms",
+                (version, entry) -> Terms.of(entry, entry.corrections()));
     }
 
     private boolean canBeRead(KnownFiles files, Version version) throws IOException {

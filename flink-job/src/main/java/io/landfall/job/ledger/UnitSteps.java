@@ -46,10 +46,11 @@ final class UnitSteps {
         Change.Cause cause = again.isPresent()
                 ? again.get().cause(hdfs, closed)
                 : new Change.Cause(Change.Kind.ARRIVAL, closed.unit().id(), closed.at(), "", Message.NONE, 0);
-        if (again.isPresent() && closed.entries().get(0).status() == Status.SEALED) {
-            return reprocessed(again.get(), closed.entries().get(0), cause, answers);
+        List<LedgerEntry> checked = under.forms().checked(closed.entries(), under, state);
+        if (again.isPresent() && checked.get(0).status() == Status.SEALED) {
+            return reprocessed(again.get(), checked.get(0), cause, answers);
         }
-        List<LedgerEntry> entries = withFailedTwins(closed.entries());
+        List<LedgerEntry> entries = withFailedTwins(checked);
         List<Step> steps = new ArrayList<>();
         Map<String, Version> arriving = new HashMap<>();
         for (LedgerEntry entry : entries) {

@@ -48,6 +48,11 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
         return cells instanceof TypedCells typed && typed.hasSum();
     }
 
+    /** See {@link TypedCells#formula}. */
+    public String formula(int field) {
+        return field < size() && cells instanceof TypedCells typed ? typed.formula(field) : "";
+    }
+
     /** What sets it apart on its sheet. */
     public RowMarks marks() {
         return cells instanceof TypedCells typed ? typed.marks() : RowMarks.NONE;

@@ -14,6 +14,9 @@ public abstract class TypedCells extends AbstractList<String> {
     /** Whether a formula adds up cells above its own. */
     public abstract boolean hasSum();
 
+    /** The text of a cell's formula; empty if it has none, or if that was not kept. */
+    public abstract String formula(int field);
+
     /** Whether a cell is merged across several columns. */
     public abstract boolean isMergedAcross();
 

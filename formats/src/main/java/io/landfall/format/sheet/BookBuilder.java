@@ -48,6 +48,9 @@ public final class BookBuilder {
     private static final int HEAD_LINES = 200;
     private static final int BLOCK = 256 << 10;
 
+    /** Characters of the first formulas of a workbook, which are kept. That is enough for a fixed form. */
+    private static final int MAX_FORMULA_TEXT = 32 << 10;
+
     private final CellStore store;
     private final ContentLimits limits;
     private final long fileBytes;
@@ -72,6 +75,7 @@ public final class BookBuilder {
     private long announced;
     private int merges;
     private int signs;
+    private int formulaText;
 
     BookBuilder(CellStore store, ContentLimits limits, long fileBytes) {
         this.store = store;
@@ -213,6 +217,10 @@ public final class BookBuilder {
     /** The same from the text of a formula. */
     public void formula(String text) {
         formula(SumFormula.isOfCellsAbove(text, lastColumn, line));
+        if (!text.isEmpty() && formulaText + text.length() <= MAX_FORMULA_TEXT) {
+            formulaText += text.length();
+            sheet.formulas.put(Sheet.place(line, lastColumn), text);
+        }
     }
 
     /** Says that the current cell has no stored value, which matters if it is calculated. */

@@ -26,6 +26,7 @@ public final class Sheet {
     final BitSet columns = new BitSet();
     final List<Merge> merges = new ArrayList<>();
     final Map<Signed, BitSet> signedLines = new HashMap<>();
+    final Map<Long, String> formulas = new HashMap<>();
     boolean hidden;
     boolean from1904;
     int transposedFrom;
@@ -48,6 +49,11 @@ public final class Sheet {
         this.name = name;
         this.hidden = hidden;
         this.store = store;
+    }
+
+    /** The key of a cell's formula. */
+    static long place(int line, int column) {
+        return (long) column * BookBuilder.MAX_ROWS + line;
     }
 
     /** The letters of a column. */

@@ -115,6 +115,14 @@ final class SheetRow extends TypedCells {
     }
 
     @Override
+    public String formula(int field) {
+        return places[field] == 0
+                ? ""
+                : sheet.formulas.getOrDefault(
+                        Sheet.place(StoredCell.line(data, start), StoredCell.column(data, places[field])), "");
+    }
+
+    @Override
     public boolean hasSum() {
         return (flagsOfAny & StoredCell.SUM) != 0;
     }

@@ -1,5 +1,7 @@
 package io.landfall.report.query;
 
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.message.Message;
@@ -9,8 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 
@@ -23,6 +27,11 @@ final class LineTables {
     private final SummedRows rows;
     private final SumTables sums;
     private final List<Row> table = new ArrayList<>();
+    private final FormFormulas formulas;
+
+    /** By column, and by the key of their line. */
+    private final Map<String, Map<String, List<Cell>>> numbers = new LinkedHashMap<>();
+
     private int parts;
 
     private record Cell(String sender, boolean isBefore, boolean isCompared, String line, Total total) {}
@@ -31,22 +40,25 @@ final class LineTables {
         this.source = source;
         this.rows = rows;
         this.sums = sums;
+        this.formulas = FormFormulas.of(source.rules().contract());
     }
 
     /** Empty unless the dataset is a form. Senders have parts for the first number only. */
     static List<Row> of(ReportSource source, SummedRows rows, SumTables sums) {
         LineTables lines = new LineTables(source, rows, sums);
-        Map<Measure, List<Cell>> numbers = new LinkedHashMap<>();
         source.rules().measures().stream()
                 .filter(measure -> source.rules().form().isPresent()
                         && rows.stored(measure.column()).isPresent())
-                .forEach(measure -> numbers.put(measure, lines.cells(measure)));
-        numbers.forEach((measure, cells) -> lines.add(measure, "", cells));
-        numbers.entrySet().stream().limit(1).forEach(first -> lines.addSenders(first.getKey(), first.getValue()));
+                .forEach(measure -> lines.numbers.put(measure.column(), lines.cells(measure)));
+        lines.numbers.keySet().forEach(column -> lines.add(column, ""));
+        lines.formulas.columns().stream()
+                .filter(column -> source.rules().measure(column).summary() == Measure.Summary.NONE)
+                .forEach(ratio -> lines.add(ratio, ""));
+        lines.numbers.keySet().stream().limit(1).forEach(lines::addSenders);
         return lines.table;
     }
 
-    private List<Cell> cells(Measure measure) {
+    private Map<String, List<Cell>> cells(Measure measure) {
         return rows.lines(measure).stream()
                 .map(row -> {
                     String sender = rows.sender(row.getString(0));
@@ -58,47 +70,71 @@ final class LineTables {
                             row.getString(2),
                             source.rules().total(measure, row.getString(2), sender, Figure.read(row, 3)));
                 })
-                .toList();
+                .collect(Collectors.groupingBy(cell -> FixedForm.key(cell.line())));
     }
 
-    private void addSenders(Measure measure, List<Cell> cells) {
-        Map<String, List<Cell>> senders =
-                cells.stream().collect(Collectors.groupingBy(Cell::sender, TreeMap::new, Collectors.toList()));
+    private void addSenders(String column) {
+        List<String> senders = cellsOf(column, any -> true)
+                .map(Cell::sender)
+                .distinct()
+                .sorted()
+                .toList();
         if (senders.size() > 1) {
-            senders.forEach((sender, own) -> add(measure, sender, own));
+            senders.forEach(sender -> add(column, sender));
         }
     }
 
-    private void add(Measure measure, String sender, List<Cell> cells) {
+    /** Those of a measure, or of the measures that a ratio is calculated from. */
+    private Stream<Cell> cellsOf(String column, Predicate<Cell> wanted) {
+        return (numbers.containsKey(column) ? List.of(column) : formulas.inputs(column))
+                .stream()
+                        .flatMap(input -> numbers.getOrDefault(input, Map.of()).values().stream())
+                        .flatMap(List::stream)
+                        .filter(wanted);
+    }
+
+    private void add(String column, String sender) {
         parts++;
-        String figure = measure.title(new Labels(source)
-                        .of(rows.stored(measure.column()).orElseThrow())
-                        .whole())
-                .in(source.language());
-        int digits = sums.digits(measure, cells.stream().flatMap(cell -> cell.total().value().stream()));
-        Map<String, List<Cell>> bySpelling = cells.stream().collect(Collectors.groupingBy(Cell::line));
-        for (List<String> line : source.rules().form().orElseThrow().inOrder(bySpelling.keySet())) {
-            List<Cell> own = line.stream()
-                    .flatMap(spelling -> bySpelling.getOrDefault(spelling, List.of()).stream())
-                    .toList();
-            List<Cell> compared = own.stream().filter(Cell::isCompared).toList();
+        Measure measure = source.rules().measure(column);
+        Predicate<Cell> own = cell -> sender.isEmpty() || cell.sender().equals(sender);
+        Predicate<Cell> compared = own.and(Cell::isCompared);
+        String figure = numbers.containsKey(column)
+                ? measure.title(new Labels(source)
+                                .of(rows.stored(column).orElseThrow())
+                                .whole())
+                        .in(source.language())
+                : formulas.title(column);
+        int digits = numbers.containsKey(column)
+                ? sums.digits(measure, cellsOf(column, own).flatMap(cell -> cell.total().value().stream()))
+                : 1;
+        for (List<String> spellings : source.rules()
+                .form()
+                .orElseThrow()
+                .inOrder(cellsOf(column, own).map(Cell::line).distinct().toList())) {
+            String line = spellings.get(0);
+            Optional<BigDecimal> total = formulas.shown(line, column, totals(own, false));
             table.add(RowFactory.create(
                     parts,
                     figure,
                     sender.isEmpty() ? null : sender,
-                    digits,
-                    line.get(0),
-                    total(own, false).orElse(null),
-                    total(own, true).orElse(null),
-                    SumTables.change(total(compared, false), total(compared, true))));
+                    total.filter(any -> formulas.calculates(line, column))
+                            .map(BigDecimal::scale)
+                            .orElse(digits),
+                    line,
+                    total.orElse(null),
+                    formulas.shown(line, column, totals(own, true)).orElse(null),
+                    SumTables.change(
+                            formulas.total(line, column, totals(compared, false)),
+                            formulas.total(line, column, totals(compared, true)))));
         }
     }
 
-    private static Optional<BigDecimal> total(List<Cell> cells, boolean isBefore) {
-        return cells.stream()
-                .filter(cell -> cell.isBefore() == isBefore)
-                .map(Cell::total)
-                .reduce(Total::plus)
-                .flatMap(Total::value);
+    private BiFunction<String, String, Optional<BigDecimal>> totals(Predicate<Cell> wanted, boolean isBefore) {
+        return (line, column) ->
+                numbers.getOrDefault(column, Map.of()).getOrDefault(FixedForm.key(line), List.of()).stream()
+                        .filter(wanted.and(cell -> cell.isBefore() == isBefore))
+                        .map(Cell::total)
+                        .reduce(Total::plus)
+                        .flatMap(Total::value);
     }
 }

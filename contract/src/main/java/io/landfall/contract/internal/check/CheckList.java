@@ -9,6 +9,7 @@ import io.landfall.contract.reading.Check.State;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -82,6 +83,7 @@ public record CheckList(List<Check> checks) {
             case DATE_AND_SENDER -> Message.of("check.date-sender.fails").with("detail", check.detail());
             case COLUMNS_CONTINUE -> Message.of("check.columns.fails").with("detail", check.detail());
             case USUAL -> Message.of("check.usual.fails");
+            case FORM_ARITHMETIC, YEAR_TO_DATE -> Message.of("arithmetic.fails").with("detail", check.detail());
             case NOTHING_TWICE -> Message.of("check.nothing-twice.fails").with("detail", check.detail());
             case FOLDER_AGREES -> Message.of("check.folder.fails").with("detail", check.detail());
         };
@@ -101,6 +103,16 @@ public record CheckList(List<Check> checks) {
         return note.code().equals("unusual.check");
     }
 
+    /** The wrong cells that a note names, if it is the reason of a form's failed check. */
+    public static Optional<Message> wrongCells(Message note) {
+        return isReason(note)
+                        && note.values().get("failure") instanceof Message failure
+                        && failure.code().equals("arithmetic.fails")
+                        && failure.values().get("detail") instanceof Message cells
+                ? Optional.of(cells)
+                : Optional.empty();
+    }
+
     private List<Check> in(State state) {
         return checks.stream().filter(check -> check.state() == state).toList();
     }
@@ -114,6 +126,8 @@ public record CheckList(List<Check> checks) {
             case DATE_AND_SENDER -> Message.of("check.date-sender");
             case COLUMNS_CONTINUE -> Message.of("check.columns");
             case USUAL -> Message.of("check.usual");
+            case FORM_ARITHMETIC -> Message.of("arithmetic.holds");
+            case YEAR_TO_DATE -> Message.of("arithmetic.year-holds");
             case NOTHING_TWICE -> Message.of("check.nothing-twice");
             case FOLDER_AGREES -> Message.of("check.folder");
         };

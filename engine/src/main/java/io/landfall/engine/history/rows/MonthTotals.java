@@ -128,7 +128,7 @@ public final class MonthTotals {
                 Total::plus);
     }
 
-    private static BigDecimal number(Cells cells, int row) {
+    static BigDecimal number(Cells cells, int row) {
         ExactSum one = new ExactSum();
         one.add(cells, row);
         return one.value();

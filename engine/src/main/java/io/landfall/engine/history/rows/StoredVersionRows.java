@@ -7,12 +7,14 @@ import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.recording.TimeBase;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Sender;
 import io.landfall.contract.sender.Senders;
 import io.landfall.engine.cell.CorrectedRow;
+import io.landfall.engine.check.FormCells;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.VersionRows;
@@ -265,6 +267,13 @@ public final class StoredVersionRows implements VersionRows {
                 shape.rules().key().stream().map(columns::indexOf).toList(),
                 before,
                 after);
+    }
+
+    /** The forms in some stored rows; none if these can't be read. */
+    public List<FormCells> forms(Version.Stored stored, RowSet rows, FormFormulas formulas) throws IOException {
+        StoredForms forms = new StoredForms(shape, formulas);
+        blocks.each(stored, rows, forms::add);
+        return blocks.damage(stored).isPresent() ? List.of() : forms.result(stored.rejected() == 0);
     }
 
     /** Passes on some columns of stored rows. */

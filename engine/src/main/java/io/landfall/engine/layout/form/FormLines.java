@@ -6,9 +6,11 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Lines;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
@@ -141,6 +143,13 @@ public final class FormLines {
                             String.join("\n", lines),
                             Message.of("lines.learnt").with("lines", Decisions.listed(lines))));
         }
+    }
+
+    /** Adds the line of each row, if the contract is that of a form with formulas. */
+    public static Lines numbered(Lines lines, Grid rows, DatasetContract contract) throws IOException {
+        return FormFormulas.areIn(contract)
+                ? lines.withRows(first(rows).map(Row::line).toList())
+                : lines;
     }
 
     private static Stream<Row> first(Grid grid) throws IOException {

@@ -1,12 +1,12 @@
-package io.landfall.contract.internal.summary;
+package io.landfall.contract.internal.total;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.summary.FormFormula.Over;
-import io.landfall.contract.internal.total.Measure;
-import io.landfall.contract.internal.total.TotalRules;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -60,6 +60,15 @@ public final class FormFormulas {
         return OverviewColumns.numbers(contract.columns()).stream()
                 .map(Column::name)
                 .toList();
+    }
+
+    /** Whether a dataset is a form with formulas. */
+    public static boolean areIn(DatasetContract contract) {
+        return contract.overview()
+                .summaries()
+                .form()
+                .filter(form -> !form.formulas().isEmpty())
+                .isPresent();
     }
 
     public List<FormFormula> all() {
