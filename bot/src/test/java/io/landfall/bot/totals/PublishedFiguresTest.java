@@ -125,6 +125,44 @@ class PublishedFiguresTest {
     }
 
     @Test
+    void formsAreComparedWithTheirOwnMonths() throws SQLException {
+        budget();
+        dataset("trips", "day date, km int8");
+        store("trips", "", "VALUES (DATE '2026-02-01', 1), ('2026-03-10', 20), ('2026-04-01', 300)");
+        Days cut = new Days(LocalDate.of(2026, 2, 15), LocalDate.of(2026, 3, 15));
+        Days year = new Days(LocalDate.of(2026, 1, 1), LocalDate.of(2026, 12, 31));
+
+        assertThat(lines(cut, "_year", "SUM([fact]; \"10\")", "SUM([trips]![km])"))
+                .containsExactly("2026-01-01|40|1");
+        assertThat(lines(year, "_year", "SUM([trips]![km])")).containsExactly("2026-01-01|21");
+    }
+
+    @Test
+    void aFinancialYearEndsWithItsDate() throws SQLException {
+        budget();
+        dataset(
+                "plan",
+                "year date, code text, total int8",
+                "{property: landfall.fixedForm, value: {by: [code], months: 12}}");
+        store("plan", "", "VALUES (DATE '2026-02-28', '10', 1), ('2027-02-28', '10', 20)");
+
+        assertThat(lines(Days.ALL, "_month", "SUM([plan]![total])")).containsExactly("2026-02-01|1", "2026-03-01|20");
+    }
+
+    @Test
+    void noFormulaReplacesARefusedTotal() throws SQLException {
+        budget();
+
+        assertThat(lines(
+                        MARCH,
+                        "_month",
+                        "IFERROR(1 / 0 + SUM([fact]); 0)",
+                        "IF(ISBLANK(SUM([fact])); 0; 1)",
+                        "IFERROR([rate]; 7)"))
+                .containsExactly("2026-03-01|several-lines|several-lines|7");
+    }
+
+    @Test
     void spellingsOfAUnitAreOneAndUnitsAreNeverAdded() throws SQLException {
         dataset("goods", "unit text, n int8", "{property: landfall.overview, value: {sums: [n], per: {n: [unit]}}}");
         store("goods", "", "VALUES ('kg', 1), ('Kg.', 20), ('pcs', 300)");

@@ -134,8 +134,10 @@ final class FigureCells {
         boolean holds = total.isEmpty() && type != CellType.ERROR;
         if (total.isPresent() && type == CellType.NUMERIC) {
             double expected = total.get().doubleValue();
-            double difference = Math.abs(cell.getNumericCellValue() - expected);
-            holds = difference <= 1e-6 + TOLERANCE * Math.abs(expected);
+            double value = cell.getNumericCellValue();
+            // A total of 18.7 in place of the formula's 0.187 would show as 1870 %.
+            boolean showsPercent = cell.getCellStyle().getDataFormatString().matches(".*[0#](\\\\? )?%.*");
+            holds = isNear(value, expected) || (showsPercent && isNear(100 * value, expected));
             if (!holds && formula.joinsLines(cell.getColumnIndex())) {
                 note(cell, Message.of("consolidated.differs"));
             }
@@ -145,5 +147,9 @@ final class FigureCells {
             evaluator.clearAllCachedResultValues();
         }
         return holds;
+    }
+
+    private static boolean isNear(double value, double expected) {
+        return Math.abs(value - expected) <= 1e-6 + TOLERANCE * Math.abs(expected);
     }
 }

@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.poi.ss.util.CellAddress;
@@ -42,7 +43,7 @@ record LineMatch(int labels, int naming, NavigableMap<Integer, String> lines) {
 
     /**
      * Codes decide, unless the labels contradict them, as running numbers do. Of lines with one label, such as "other", a row means
-     * the next one behind the line of the row above.
+     * the next one behind the line of the row above, if that is known. A label that the sheet repeats more often than the form means none.
      */
     static Optional<LineMatch> of(NavigableMap<CellAddress, String> texts, List<String> lines) {
         List<Known> known = lines.stream().map(Known::of).toList();
@@ -58,20 +59,28 @@ record LineMatch(int labels, int naming, NavigableMap<Integer, String> lines) {
                 && 4 * against <= both.size()
                 && 2 * both.size() >= byLabel.rows().size();
         NavigableMap<Integer, String> matched = new TreeMap<>();
+        IntFunction<String> label = row -> texts.getOrDefault(new CellAddress(row, byLabel.column()), "");
+        List<String> written = byLabel.rows().keySet().stream()
+                .map(label::apply)
+                .map(FixedForm::key)
+                .toList();
+        List<String> behind = List.of();
         for (int row = 0; row < Sheets.MAX_ROWS; row++) {
             List<String> candidates = new ArrayList<>(byLabel.at(row));
             if (hasCodes && texts.containsKey(new CellAddress(row, byCode.column()))) {
                 candidates = new ArrayList<>(byCode.at(row));
                 candidates.retainAll(byLabel.at(row).isEmpty() ? lines : byLabel.at(row));
+            } else if (Collections.frequency(written, FixedForm.key(label.apply(row))) > candidates.size()) {
+                candidates.clear();
             }
             if (candidates.size() > 1) {
-                int above = matched.isEmpty()
-                        ? lines.size()
-                        : lines.indexOf(matched.lastEntry().getValue());
-                candidates.removeIf(line -> lines.indexOf(line) <= above);
+                candidates.retainAll(behind);
             }
             if (!candidates.isEmpty() && !Sheets.row(texts, row).matches(Sheets.NUMBERING)) {
                 matched.put(row, candidates.get(0));
+                behind = lines.subList(lines.indexOf(candidates.get(0)) + 1, lines.size());
+            } else if (!key(label.apply(row)).isEmpty()) {
+                behind = List.of(); // it may begin another section
             }
         }
         int labels = byLabel.rows().isEmpty() ? byCode.column() : byLabel.column();

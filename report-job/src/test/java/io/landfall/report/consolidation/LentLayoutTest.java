@@ -146,6 +146,17 @@ class LentLayoutTest {
     }
 
     @Test
+    void keepsAFormulaThatShowsTheTotalInPercent() throws IOException {
+        totals.put("Share", List.of(75, 72));
+        SentForm lender = sent(true, "North", FORM.replace("ROUND(B5/B7*100,1)", "B5/B7"));
+        short percent = 9;
+        CellUtil.setCellStyleProperty(
+                lender.sheet().orElseThrow().getRow(7).getCell(1), CellPropertyType.DATA_FORMAT, percent);
+
+        assertThat(TestSheets.lines(report(lender, Optional.empty()), 0)).contains("Share|75%=B5/B7|72");
+    }
+
+    @Test
     void aFileThatLacksALineLendsNoLayout() throws IOException {
         assertThat(design(sent(true, "North", FORM.replace("Tyres", "Oil")), Optional.empty()))
                 .isEmpty();

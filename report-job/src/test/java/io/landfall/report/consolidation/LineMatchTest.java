@@ -18,6 +18,9 @@ class LineMatchTest {
     @CsvSource(textBlock = """
             codes with other labels,    Spent|4/Earned|1/Rest|5,                     04 01 05
             labels by their neighbours, Income/Rent/Costs/Other/Staff,               01 02 04 05 06
+            a caption between them,     Income/Costs/of which:/Other,                01 04 - 05
+            an unknown section,         Income/Spending/Other/Staff,                 01 - - 06
+            a label that is repeated,   Income/Rent/Costs/Rent,                      01 - 04 -
             running numbers,            1|Income/2|Costs/3|Staff/4|Tax,              01 04 06 -
             an unknown code,            Income|1/Costs|4/other|9,                    01 04 -
             a code of another label,    Income|1/rent|2/other|3/Costs|4/Staff|5,     01 02 03 04 -

@@ -44,6 +44,8 @@ public final class RandomFigures {
             """;
     private static final List<String> ITEMS = List.of("tea", "jam", "it's");
     private static final List<String> GROUPS = List.of("_sender", "_month", "item");
+    /** Stands for values that have no common total. */
+    private static final double REFUSED = Double.POSITIVE_INFINITY;
 
     private final Rule rule;
     private final Random random;
@@ -172,7 +174,7 @@ public final class RandomFigures {
                             .number()
                             .map(BigDecimal::doubleValue)
                             .orElse(Double.NaN);
-                    if (Double.isNaN(expected) != Double.isNaN(found)
+                    if (Double.isFinite(expected) != Double.isFinite(found)
                             || Math.abs(found - expected) > 1e-8 * Math.max(1, Math.abs(expected))) {
                         throw new AssertionError(figures.get(i).text + " of " + line.keys() + " is "
                                 + line.values().get(i) + ", not " + expected);
@@ -207,10 +209,13 @@ public final class RandomFigures {
                 new Written<>("(%s * %s%%)", (x, y) -> x * y / 100),
                 new Written<>("(%s / %s)", (x, y) -> y == 0 ? Double.NaN : x / y),
                 new Written<>("IFERROR(%s; %s)", (x, y) -> x.isNaN() ? y : x)));
-        return new Written<>(
-                operator.text.formatted(left.text, right.text),
-                (period, line) ->
-                        operator.meaning.apply(left.meaning.of(period, line), right.meaning.of(period, line)));
+        return new Written<>(operator.text.formatted(left.text, right.text), (period, line) -> {
+            double x = left.meaning.of(period, line);
+            double y = right.meaning.of(period, line);
+            return x == REFUSED || (y == REFUSED && !operator.text.startsWith("IFERROR"))
+                    ? REFUSED
+                    : operator.meaning.apply(x, y);
+        });
     }
 
     private Written<Oracle> aggregate() {
@@ -243,14 +248,11 @@ public final class RandomFigures {
             if (function.equals("COUNT")) {
                 return counted.size();
             }
-            return counted.isEmpty()
-                            || (hasUnits
-                                    && counted.stream()
-                                                    .map(Row::item)
-                                                    .distinct()
-                                                    .count()
-                                            > 1)
-                    ? Double.NaN
+            if (counted.isEmpty()) {
+                return Double.NaN;
+            }
+            return hasUnits && counted.stream().map(Row::item).distinct().count() > 1
+                    ? REFUSED
                     : value(function, term, counted);
         });
     }
@@ -285,7 +287,7 @@ public final class RandomFigures {
                         .map(term.meaning)
                         .distinct()
                         .toList();
-                yield ends.size() == 1 ? ends.get(0) : Double.NaN;
+                yield ends.size() == 1 ? ends.get(0) : REFUSED;
             }
         };
     }

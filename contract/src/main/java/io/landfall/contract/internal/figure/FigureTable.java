@@ -125,9 +125,13 @@ public final class FigureTable {
         }
         List<String> outer = groups.stream().filter(FigureTable::isPeriod).toList();
         Days delivered = Periods.around(own.all(), rows.rules());
+        Days requested = new Days( // an open period ends with the months that were delivered
+                days.first().equals(LocalDate.MIN) ? delivered.first() : days.first(),
+                days.last().equals(LocalDate.MAX) ? delivered.last() : days.last());
         List<Line> lines = new ArrayList<>();
         for (List<Cell> all : own.grouped(own.all(), outer).values()) {
             List<Cell> period = own.current(all);
+            Days covered = areWholeForms(period) ? Periods.around(period, rows.rules()) : requested;
             own.grouped(
                             period.stream()
                                     .filter(cell -> own.passes(cell, filters))
@@ -141,12 +145,19 @@ public final class FigureTable {
                         lines.add(new Line(
                                 keys,
                                 figures.stream()
-                                        .map(figure -> value(figure, line, cells, delivered))
+                                        .map(figure -> value(figure, line, cells, covered))
                                         .toList()));
                     });
         }
         lines.sort(order(groups));
         return lines;
+    }
+
+    /** A form counts whole or not at all, so it is compared with its own months, wherever the chosen days cut them. */
+    private boolean areWholeForms(List<Cell> cells) {
+        return rows.rules().form().filter(form -> form.months() > 0).isPresent()
+                && !rows.rules().isSnapshots()
+                && cells.stream().anyMatch(cell -> cell.day().isPresent());
     }
 
     /** Each period and each file has last values of its own. */
@@ -164,16 +175,16 @@ public final class FigureTable {
                 .reduce(Comparator.comparingInt(any -> 0), Comparator::thenComparing);
     }
 
-    private Value value(Figure figure, Selection line, List<Cell> cells, Days delivered) {
+    private Value value(Figure figure, Selection line, List<Cell> cells, Days covered) {
         return Evaluator.evaluate(
                 figure.root(),
                 node -> Optional.ofNullable(figure.leaves().get(node)).map(leaf -> {
                     if (leaf instanceof Aggregate aggregate) {
                         DatasetCells read = Objects.requireNonNull(datasets.get(aggregate.dataset()));
-                        return read.value(aggregate, read.equals(own) ? line : matched(read, line, cells, delivered));
+                        return read.value(aggregate, read.equals(own) ? line : matched(read, line, cells, covered));
                     }
                     return leaf instanceof Figure.Named named
-                            ? value(named.figure(), line, cells, delivered)
+                            ? value(named.figure(), line, cells, covered)
                             : Aggregation.only(cells.stream()
                                     .map(Cell::file)
                                     .distinct()
@@ -181,17 +192,17 @@ public final class FigureTable {
                 }));
     }
 
-    /** The same line in another dataset. Files stand for their months and senders, and an open period ends with the months that were delivered. */
-    private Selection matched(DatasetCells other, Selection line, List<Cell> cells, Days delivered) {
-        Days span = new Days(
-                days.first().equals(LocalDate.MIN) ? delivered.first() : days.first(),
-                days.last().equals(LocalDate.MAX) ? delivered.last() : days.last());
+    /** The same line in another dataset. Files stand for their months and senders. */
+    private Selection matched(DatasetCells other, Selection line, List<Cell> cells, Days covered) {
+        Days span = covered;
         for (String group : ReportPlan.TIMES) {
             String first = line.keys().get(group);
             if (first != null && first.isEmpty()) {
                 return new Selection(List.of(), Map.of(), Map.of());
             }
-            span = first == null ? span : Periods.shared(span, Periods.of(LocalDate.parse(first), group));
+            span = first == null || areWholeForms(cells)
+                    ? span
+                    : Periods.shared(span, Periods.of(LocalDate.parse(first), group));
         }
         Map<String, Predicate<String>> wanted = new HashMap<>(line.filters());
         if (rows.areChosen() || line.groups().contains(FILE)) {

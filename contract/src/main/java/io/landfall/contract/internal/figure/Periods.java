@@ -39,9 +39,11 @@ final class Periods {
     static Days covered(Cell cell, TotalRules rules, int minMonths) {
         int months = Math.max(minMonths, rules.form().map(FixedForm::months).orElse(0));
         if (cell.day().isPresent()) {
-            return months == 0
-                    ? of(cell.day().get(), "_day")
-                    : months(cell.day().get(), months);
+            LocalDate day = cell.day().get();
+            if (months > 1 && day.getDayOfMonth() == day.lengthOfMonth()) { // a financial year may end in any month
+                return new Days(day.plusDays(1).minusMonths(months), day);
+            }
+            return months == 0 ? of(day, "_day") : months(day, months);
         }
         List<String> years = YEAR.matcher(cell.file().name())
                 .results()

@@ -104,8 +104,9 @@ public final class Evaluator {
         return switch (call.text()) {
             case "NULL" -> Value.NONE;
             case "TRUE", "FALSE" -> new Value.Bool(call.text().equals("TRUE"));
-            case "ISBLANK", "ISERROR" -> new Value.Bool(values.get(0) instanceof Value.Missing);
-            case "IFERROR" -> values.get(values.get(0) instanceof Value.Missing ? 1 : 0);
+            case "ISBLANK", "ISERROR" ->
+                isRefused(values.get(0)) ? values.get(0) : new Value.Bool(values.get(0) instanceof Value.Missing);
+            case "IFERROR" -> values.get(values.get(0) instanceof Value.Missing && !isRefused(values.get(0)) ? 1 : 0);
             case "NOT" -> choose(values.get(0), new Value.Bool(false), new Value.Bool(true));
             case "IF" -> choose(values.get(0), values.get(1), values.size() > 2 ? values.get(2) : Value.NONE);
             case "AND", "OR" -> joined(values, call.text().equals("OR"));
@@ -129,9 +130,18 @@ public final class Evaluator {
         return values.stream().filter(value -> !value.equals(Value.NONE)).toList();
     }
 
-    /** A reason goes before an empty cell, which a sum would pass over. */
+    /** Whether there are values, but no true total of them, as of several currencies. No formula may put a number in its place. */
+    private static boolean isRefused(Value value) {
+        return value instanceof Value.Missing missing
+                && !Set.of("figure.no-values", "figure.undefined", "figure.no-number", "formula.unknown-name")
+                        .contains(missing.why().code());
+    }
+
+    /** A refusal goes before an error, which IFERROR would replace, and that before an empty cell, which a sum would pass over. */
     private static Optional<Value> missing(List<Value> values) {
-        return values.stream().filter(Value.Missing.class::isInstance).min(Comparator.comparing(Value.NONE::equals));
+        return values.stream()
+                .filter(Value.Missing.class::isInstance)
+                .min(Comparator.comparing(Evaluator::isRefused).reversed().thenComparing(Value.NONE::equals));
     }
 
     private static Value choose(Value condition, Value yes, Value no) {
