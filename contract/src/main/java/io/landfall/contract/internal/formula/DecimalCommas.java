@@ -90,13 +90,27 @@ final class DecimalCommas {
                 && offsets(commas).stream()
                         .allMatch(offset ->
                                 offsets.contains(offset) || Character.isWhitespace(formula.charAt(offset + 1)));
-        if (isComplete && looksDecimal) {
+        boolean mayClamp = name.matches("MIN|MAX") && inNumbers.stream().anyMatch(this::isBesideBound);
+        if (isComplete && looksDecimal && !mayClamp) {
             decimal.addAll(offsets);
         } else if (isComplete || looksDecimal) {
             open.addAll(offsets);
             ofOpenCalls.addAll(
                     offsets(commas.stream().filter(this::isBetweenDigits).toList()));
         }
+    }
+
+    /** Whether a comma may set off a usual bound: {@code МАКС([x]-5,0)}, {@code МИН([x]/80,1)}, {@code МАКС(0,5-[x])}. */
+    private boolean isBesideBound(int comma) {
+        int at = tokens.get(comma).start();
+        String before = formula.substring(0, at).replaceAll("\\s", "");
+        String after = formula.substring(at + 1).replaceAll("\\s", "");
+        if (before.matches(".*[*/][01]")) {
+            return false; // a factor of 0 or 1 is unlikely
+        }
+        return after.matches("(1|\\d*0)%?[,)].*")
+                || before.matches(".*[(,]-?\\d+0")
+                || (before.matches(".*[(,]-?[01]") && after.matches("\\d+[-+].*"));
     }
 
     private static boolean takes(String function, int values) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.form.MarkParser;
 import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.Value;
@@ -43,6 +44,17 @@ class FigureTest {
     private static DatasetContract read(String yaml, String name, String title) {
         return ContractReader.read(
                 name + ".odcs.yaml", yaml.formatted(name, title).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aMarkWithTwoReadingsIsAMistake() {
+        MarkParser marks = new MarkParser(SALES, List.of(), any -> false);
+
+        assertThatThrownBy(() -> marks.parse("МАКС(СУММ([amount])-5,0)"))
+                .isInstanceOfSatisfying(
+                        FormulaException.class,
+                        e -> assertThat(e.mistake().message().code()).isEqualTo("formula.two-readings"));
+        assertThat(marks.find("МАКС(СУММ([amount])-5; 0)")).isPresent();
     }
 
     @ParameterizedTest
