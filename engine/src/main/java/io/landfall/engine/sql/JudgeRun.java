@@ -34,7 +34,12 @@ final class JudgeRun {
         this.engine = engine;
         this.request = request;
         this.rejected = rejected;
-        this.gaps = RunGaps.of(engine, ResultTables.STORED, rejected.withStoredRows(), request.members());
+        this.gaps = RunGaps.of(
+                engine,
+                ResultTables.STORED,
+                rejected.withStoredRows(),
+                request.members(),
+                request.scope().isRecording());
     }
 
     /** Fills the tables of verdict, limits and exceedances. The contract must have a limit. */

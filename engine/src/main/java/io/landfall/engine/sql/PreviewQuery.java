@@ -226,7 +226,8 @@ final class PreviewQuery {
     }
 
     private List<Exceedance> exceedances(LimitSql limit) throws SQLException {
-        String rows = RunGaps.of(engine, "_shown", "_shown", List.of()).inPieces(limit.limit());
+        String rows = RunGaps.of(engine, "_shown", "_shown", List.of(), scope.isRecording())
+                .inPieces(limit.limit());
         String query = "SELECT from_s, to_s, coalesce(peak_s, from_s), peak FROM (" + limit.exceedances(rows)
                 + ") WHERE from_s IS NOT NULL ORDER BY from_row LIMIT " + MAX_SPANS;
         return engine.texts(query).stream()

@@ -48,17 +48,20 @@ final class RunGaps {
      * @param stored a table with {@code _row} and {@code _seconds}
      * @param all has the {@code _row} of rejected rows, too. Rows without a time at an edge lengthen the run by a mean interval each
      * @param members the rows at which a further file of a zip begins, which may have other channels for the same times
+     * @param isRecording false for a table, whose rows have no rate, and so no clock and no gaps
      */
-    static RunGaps of(SqlEngine engine, String stored, String all, List<Long> members) throws SQLException {
+    static RunGaps of(SqlEngine engine, String stored, String all, List<Long> members, boolean isRecording)
+            throws SQLException {
         String member = members.isEmpty()
                 ? ""
                 : "PARTITION BY len(list_filter(" + members + ", lambda _first: _first <= _row))";
         String order = " OVER (" + member + " ORDER BY _row)";
         String steps = "(SELECT *, lag(_seconds IGNORE NULLS)" + order + " - _seconds AS _back FROM " + stored + ")";
-        long restarts = engine.number("SELECT count(*) FROM " + steps + " WHERE _back > 1");
+        long restarts = isRecording ? engine.number("SELECT count(*) FROM " + steps + " WHERE _back > 1") : 0;
+        String clock = isRecording ? "_seconds" : "NULL::DOUBLE";
         engine.execute(
                 restarts == 0 || restarts > 1 + MAX_RESTARTS * engine.number("SELECT count(*) FROM " + stored)
-                        ? "CREATE VIEW " + ROWS + " AS SELECT *, _seconds AS _clock FROM " + stored
+                        ? "CREATE VIEW " + ROWS + " AS SELECT *, " + clock + " AS _clock FROM " + stored
                         : "CREATE TABLE " + ROWS + " AS SELECT *, _seconds + sum(if(_back > 1, _back, 0))" + order
                                 + " AS _clock FROM " + steps);
         engine.execute("""

@@ -3,6 +3,7 @@ package io.landfall.engine.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.reading.Conversion;
 import io.landfall.engine.value.SpelledValue;
 import java.math.BigDecimal;
@@ -220,6 +221,10 @@ final class ColumnRules {
         if (vector instanceof ColumnVector.Doubles doubles) {
             if (!numbers.parseDouble(bytes, start, length)) {
                 return "type";
+            }
+            if (conversion.isPresent() && Recording.PLACEHOLDERS.contains(numbers.doubleResult())) {
+                vector.markMissing(row); // converted, it would pass for a reading
+                return column.required() ? "required" : HOLDS;
             }
             double value =
                     conversion.isPresent() ? conversion.get().of(numbers.doubleResult()) : numbers.doubleResult();

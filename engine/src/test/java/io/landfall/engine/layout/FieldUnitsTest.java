@@ -59,6 +59,14 @@ class FieldUnitsTest {
     }
 
     @Test
+    void makesNoReadingOfThePlaceholderOfADeadSensor() throws IOException {
+        String run = "t,n,Inlet (kPa)\n0,7,250\n1,7,-9999\n2,7,-9999.90\n3,7,-50\n";
+
+        assertThat(Reading.answered(contract("Inlet (bar)", "bar"), run, 0).rows())
+                .containsExactly("0|7|2.5", "1|7|", "2|7|", "3|7|-0.5");
+    }
+
+    @Test
     void convertsRecordsToTheUnitThatTheContractScales() throws IOException {
         DatasetContract contract = contract("U (mV)", "V", "preprocess: [{step: scale, column: x, factor: 0.001}]");
 

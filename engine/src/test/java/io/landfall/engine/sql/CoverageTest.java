@@ -119,6 +119,21 @@ class CoverageTest {
     }
 
     @Test
+    void theRowsOfATableHaveNoGapsThatCouldEndAnExceedance() throws Exception {
+        String lasting = A + ", seconds: 20";
+        DatasetContract table = Reading.contract(
+                COLUMNS,
+                "report: {form: table-totals, columns: {time: t}}",
+                "limits: [{" + lasting + "}, {" + lasting + ON + "}, {" + B + ON + "}]");
+        String rows = IntStream.rangeClosed(0, 100)
+                .filter(t -> t <= 30 || t >= 60)
+                .mapToObj(t -> row(t, t == 30 || t == 60 ? 51 : 1, 1))
+                .collect(Collectors.joining("", "t,rpm,a,b\n", ""));
+
+        assertThat(verdicts(runs.of(table, rows))).containsExactly("fail", "fail", PASS);
+    }
+
+    @Test
     void aShortExceedanceAtAnEdgeOfTheFileDoesNotPass() throws Exception {
         Run run = judge(t -> row(t, t < 3 ? 60 : 1, t > 97 ? 60 : 1), A + ", seconds: 5", B + ", seconds: 5", B + ON);
 

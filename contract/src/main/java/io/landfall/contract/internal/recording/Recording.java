@@ -29,6 +29,9 @@ public record Recording(TimeBase time, Optional<String> phase, List<Column> chan
     /** How many channels reports show unless the contract chooses them. */
     public static final int DEFAULT_PLOTS = 6;
 
+    /** What loggers write in the place of a reading. A shorter number, such as -999, may be measured. */
+    public static final List<Double> PLACEHOLDERS = List.of(-9999.0, -9999.9, -9999.99, -99999.0, -999999.0);
+
     private static final Pattern BY_RATE = Pattern.compile("\\(ROW\\(\\) - 1\\) / (\\d+(\\.\\d+)?)");
 
     /** Copies the lists. */

@@ -1,7 +1,9 @@
 package io.landfall.engine.sql.recording;
 
 import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.internal.recording.Recording;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Finds the exceedances of a limit: readings that follow each other strictly beyond the same bound. Empty cells interrupt none, and
@@ -11,9 +13,11 @@ import java.util.Optional;
  * @param phaseColumn that of the dataset
  */
 public record LimitSql(Limit limit, Optional<String> phaseColumn) {
-    /** A term for whether a column has what loggers write in the place of a reading. A shorter one, such as -999, may be measured. */
+    /** A term for whether a column has one of {@link Recording#PLACEHOLDERS}. */
     public static String isPlaceholder(String column) {
-        return "(" + Terms.reading(column) + " IN (-9999, -9999.9, -9999.99, -99999, -999999))";
+        return Recording.PLACEHOLDERS.stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", ", "(" + Terms.reading(column) + " IN (", "))"));
     }
 
     /** A term for the reading of a row; empty if it has none. */
