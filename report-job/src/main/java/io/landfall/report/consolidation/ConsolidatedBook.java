@@ -72,6 +72,9 @@ final class ConsolidatedBook {
         copyGrid(sheet);
         setUpPage(sheet);
         texts.forEach((at, text) -> text(SheetUtil.getCell(sheet, at.getRow(), at.getColumn()), text));
+        // A head that is too long for its column would be cut off in print.
+        sheet.getRow(design.header())
+                .forEach(cell -> CellUtil.setCellStyleProperty(cell, CellPropertyType.WRAP_TEXT, true));
         List<Message> ofCells = new FigureCells(design, sheet, totals).write();
         design.figures().keySet().forEach(column -> fit(sheet, column));
         sheet.createRow(area.getLastRow() + 1);
@@ -157,13 +160,14 @@ final class ConsolidatedBook {
             }
         }
         int digits = numbers.stream()
+                .filter(ConsolidatedBook::lacksFormat)
                 .mapToInt(cell -> digits(cell.getNumericCellValue()))
                 .reduce(0, Math::max);
         short format = workbook.createDataFormat().getFormat(digits == 0 ? "#,##0" : "#,##0." + "0".repeat(digits));
         DataFormatter shown = new DataFormatter(Locale.ROOT);
         shown.setUseCachedValuesForFormulaCells(true);
         for (Cell cell : numbers) {
-            if (cell.getCellStyle().getDataFormatString().matches("(?i)General|@")) {
+            if (lacksFormat(cell)) {
                 CellUtil.setCellStyleProperty(cell, CellPropertyType.DATA_FORMAT, format);
             }
             int last = sheet.getMergedRegions().stream()
@@ -174,6 +178,10 @@ final class ConsolidatedBook {
             sheet.setColumnWidth(
                     column, sheet.getColumnWidth(column) + Math.max(0, needed - width(sheet, column, last)));
         }
+    }
+
+    private static boolean lacksFormat(Cell cell) {
+        return cell.getCellStyle().getDataFormatString().matches("(?i)General|@");
     }
 
     /** Sums keep their decimals; a quotient gets two. */
