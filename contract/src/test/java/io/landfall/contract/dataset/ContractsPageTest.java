@@ -57,7 +57,7 @@ class ContractsPageTest {
         }
 
         assertThat(properties)
-                .hasSize(66)
+                .hasSize(67)
                 .allSatisfy(property -> assertThat(page).contains("`" + property + "`"));
     }
 
