@@ -58,7 +58,7 @@ public final class ColumnPages implements WebFeature {
         List<FormColumns.Choice> columns = saved.columns().stream()
                 .map(column -> column.with(
                         column.figure().isEmpty() && !saved.isConfirmed()
-                                ? proposals.of(column)
+                                ? proposals.of(column, saved.columns())
                                 : Figure.titled(column.figure(), others)))
                 .toList();
         Pages.show(

@@ -2,6 +2,7 @@ package io.landfall.bot.form;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.figure.FormColumns;
+import io.landfall.contract.internal.figure.StatedUnit;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.total.TotalRules;
 import java.util.ArrayList;
@@ -40,7 +41,16 @@ final class ColumnProposals {
     private static final int STEM_LENGTH = 5;
 
     /** A figure to choose, with its name for people. */
-    private record Offer(String name, String formula) {}
+    private record Offer(String name, String formula, Optional<StatedUnit> unit) {
+        boolean contradicts(String head) {
+            return (!periods(head).isEmpty()
+                            && !periods(name).isEmpty()
+                            && !periods(head).equals(periods(name)))
+                    || StatedUnit.in(head)
+                            .flatMap(wanted -> unit.filter(wanted::differsFrom))
+                            .isPresent();
+        }
+    }
 
     private final List<Offer> own = new ArrayList<>();
     private final List<Offer> ofOthers = new ArrayList<>();
@@ -49,17 +59,20 @@ final class ColumnProposals {
     /** Takes the other datasets that the person may see. */
     ColumnProposals(DatasetContract contract, List<DatasetContract> others) {
         FormColumns.totalsOf(contract)
-                .forEach((column, formula) -> own.add(new Offer(contract.titleOf(column), formula)));
+                .forEach((column, formula) ->
+                        own.add(new Offer(contract.titleOf(column), formula, StatedUnit.of(contract, column))));
         contract.overview()
                 .summaries()
                 .figures()
-                .forEach(named -> own.add(new Offer(named.name(), FormulaText.bracketed(named.name()))));
+                .forEach(named -> own.add(
+                        new Offer(named.name(), FormulaText.bracketed(named.name()), StatedUnit.in(named.name()))));
         for (DatasetContract other : others) {
             Set<String> columns = FormColumns.totalsOf(other).keySet();
             for (String column : columns) {
                 String formula = "SUM(" + FormulaText.bracketed(other.title()) + "!"
                         + FormulaText.bracketed(other.formulaNames().spelling(column)) + ")";
-                Offer offer = new Offer(other.title() + ": " + other.titleOf(column), formula);
+                Offer offer =
+                        new Offer(other.title() + ": " + other.titleOf(column), formula, StatedUnit.of(other, column));
                 if (TotalRules.of(other).form().isPresent() || sharesLines(contract, other)) {
                     ofOthers.add(offer);
                     if (columns.size() == 1 || other.titleOf(column).matches("(?iu)итого|всего|total")) {
@@ -83,8 +96,25 @@ final class ColumnProposals {
                 .toList();
     }
 
+    /** Empty also if the head has another period or unit than the figure, or than another head that would get the same figure. */
+    String of(FormColumns.Choice column, List<FormColumns.Choice> all) {
+        String figure = byWords(column);
+        Stream<Offer> used =
+                Stream.concat(own.stream(), ofOthers.stream()).filter(offer -> figure.contains(offer.formula()));
+        Stream<Offer> alike = all.stream()
+                .filter(other -> words(other.head()).equals(words(column.head())) && !other.hasFormulas())
+                .map(other -> new Offer(other.head(), figure, StatedUnit.in(other.head())));
+        return Stream.concat(used, alike).anyMatch(offer -> offer.contradicts(column.head())) ? "" : figure;
+    }
+
+    private static List<String> periods(String head) {
+        return Stream.of("месяц|month", "квартал|quarter")
+                .filter(period -> head.matches("(?ius).*(" + period + ").*"))
+                .toList();
+    }
+
     /** Empty if nothing fits, or if the workbook calculates the column. */
-    String of(FormColumns.Choice column) {
+    private String byWords(FormColumns.Choice column) {
         Set<String> words = words(column.head());
         if (column.hasFormulas() || words.isEmpty()) {
             return "";

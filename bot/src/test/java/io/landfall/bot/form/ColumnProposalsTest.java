@@ -27,11 +27,22 @@ class ColumnProposalsTest {
             % выполнения          | false | SUM([Факт месяц]) / SUM([План месяц]) * 100
             % годового плана      | true  | SUM([Факт с начала года]) / SUM([Годовой план]![Всего])
             Факт прошлого года    | false | ''
+            Факт за квартал       | false | ''
             С начала года         | false | ''
             """)
     void proposesAFigureOnlyIfOneFitsAllWords(String head, boolean showsPercent, String figure) {
-        assertThat(PROPOSALS.of(new FormColumns.Choice(1, head, showsPercent, false, "")))
+        assertThat(PROPOSALS.of(new FormColumns.Choice(1, head, showsPercent, false, ""), List.of()))
                 .isEqualTo(figure);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"План за месяц,План за квартал", "План тыс. руб.,План млн руб.", "Факт млн руб.,Прочее"})
+    void proposesNothingAcrossPeriodsOrScales(String head, String beside) {
+        ColumnProposals proposals = new ColumnProposals(form("costs", "Затраты", "План", "Факт тыс. руб."), List.of());
+        FormColumns.Choice column = new FormColumns.Choice(1, head, false, false, "");
+
+        assertThat(proposals.of(column, List.of(column, new FormColumns.Choice(2, beside, false, false, ""))))
+                .isEmpty();
     }
 
     private static DatasetContract form(String name, String title, String... columns) {

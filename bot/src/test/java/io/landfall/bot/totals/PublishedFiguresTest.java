@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class PublishedFiguresTest {
@@ -202,6 +203,52 @@ class PublishedFiguresTest {
         assertThat(lines(MARCH, "_file", "[serial]")).containsExactly("f1-g1|0042");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "тыс. евро,5",
+        "€'000,5",
+        "tonnes,5",
+        "EUR,other-unit",
+        "million EUR,other-unit",
+        "thousand USD,other-unit"
+    })
+    void anotherDatasetNeedsTheSameScaleAndCurrency(String unit, String expected) throws SQLException {
+        dataset("sales", "n int8", "{property: landfall.titleUnit, value: thousand EUR}");
+        dataset("plan", "n int8", "{property: landfall.titleUnit, value: " + unit + "}");
+        store("sales", "", "VALUES (1)");
+        store("plan", "", "VALUES (5)");
+
+        assertThat(lines(Days.ALL, "_file", "SUM([plan]![n])", "COUNT([plan]![n])"))
+                .containsExactly("f1-g1|" + expected + "|1");
+    }
+
+    @Test
+    void aSumOfDifferencesLosesNoRow() throws SQLException {
+        dataset("sales", "item text, fact int8, plan int8");
+        store("sales", "", "VALUES ('jam', 5, 3), ('jam', NULL, NULL), ('tea', 5, 3), ('tea', 7, NULL)");
+
+        assertThat(lines(Days.ALL, "item", "SUM([fact] - [plan])", "SUM([fact] * [plan])"))
+                .containsExactly("jam|2|15", "tea|partly-empty|15");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2024-2025,2026,20",
+        "2025-2026,2027,undated",
+        "2026-02,2027,undated",
+        "февраль,март,undated",
+        "p1,p2,undated",
+        "east,west,21"
+    })
+    void undatedFilesCountOnlyIfTheirPeriodIsClear(String one, String other, String expected) throws SQLException {
+        budget();
+        dataset("plan", "n int8");
+        store("plan", "", "VALUES (1)", one);
+        store("plan", "", "VALUES (20)", other);
+
+        assertThat(lines(MARCH, "_month", "SUM([plan]![n])")).containsExactly("2026-03-01|" + expected);
+    }
+
     private void budget() throws SQLException {
         dataset(
                 "budget",
@@ -266,10 +313,14 @@ class PublishedFiguresTest {
     }
 
     private void store(String dataset, String sender, String rows) throws SQLException {
+        store(dataset, sender, rows, String.valueOf(files + 1));
+    }
+
+    private void store(String dataset, String sender, String rows, String name) throws SQLException {
         sql("""
-                INSERT INTO landfall.files VALUES (%1$s, '%2$s', '%1$s.csv', 'f%1$s', 1, 'sealed', 1, 0, now(), '2026-06-01', '1.0.0', now());
+                INSERT INTO landfall.files VALUES (%1$s, '%2$s', '%5$s.csv', 'f%1$s', 1, 'sealed', 1, 0, now(), '2026-06-01', '1.0.0', now());
                 INSERT INTO landfall.parameters SELECT %1$s, 'landfall.sender', '%3$s' WHERE '%3$s' <> '';
-                INSERT INTO landfall.%2$s SELECT *, %1$s, row_number() OVER () FROM (%4$s) AS given""".formatted(++files, dataset, sender, rows));
+                INSERT INTO landfall.%2$s SELECT *, %1$s, row_number() OVER () FROM (%4$s) AS given""".formatted(++files, dataset, sender, rows, name));
     }
 
     private void sql(String text) throws SQLException {

@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.apache.poi.ss.usermodel.Cell;
+import org.apache.poi.ss.usermodel.CellPropertyType;
 import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.usermodel.FormulaEvaluator;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.util.CellAddress;
 import org.apache.poi.ss.util.CellRangeAddress;
+import org.apache.poi.ss.util.CellUtil;
 import org.apache.poi.ss.util.SheetUtil;
 
 /**
@@ -85,7 +87,7 @@ final class FigureCells {
         boolean isKnown =
                 isCalculated || number.isPresent() || (formula.isEmpty() && total.equals(Optional.of(Value.NONE)));
         if (!isCalculated && number.isPresent()) {
-            cell.setCellValue(number.get().doubleValue());
+            isKnown = writeNumber(cell, number.get().doubleValue());
         } else if (!isKnown && cell.getCellType() == CellType.BLANK && (total.isPresent() || formula.isPresent())) {
             cell.setCellValue(NO_FIGURE);
             if (design.isUploaded() && total.orElse(Value.NONE) instanceof Value.Missing missing) {
@@ -96,10 +98,39 @@ final class FigureCells {
         return isKnown;
     }
 
+    /** Returns whether formulas may use it. Only a quotient is surely a fraction; another total may be in percent already. */
+    private boolean writeNumber(Cell cell, double number) {
+        cell.setCellValue(number);
+        String figure = design.figures().getOrDefault(cell.getColumnIndex(), "").replaceAll("\\[[^]]*]|\"[^\"]*\"", "");
+        if (!showsPercent(cell)
+                || number == 0
+                || (figure.contains("/") && !figure.matches(".*(\\* *100|\\b100 *\\*)(?!\\d).*"))) {
+            return true;
+        }
+        note(cell, Message.of("consolidated.percent"));
+        if (Math.abs(number) <= 1) {
+            return true;
+        }
+        CellUtil.setCellStyleProperty(cell, CellPropertyType.DATA_FORMAT, (short) 0);
+        return false;
+    }
+
+    private static boolean showsPercent(Cell cell) {
+        return cell.getCellStyle().getDataFormatString().matches(".*[0#](\\\\? )?%.*");
+    }
+
     private Optional<Value> total(CellAddress at) {
         String line = design.lines().get(at.getRow());
         String figure = design.figures().getOrDefault(at.getColumn(), "");
-        return line == null || figure.isEmpty() ? Optional.empty() : Optional.of(totals.apply(line, figure));
+        if (line == null || figure.isEmpty()) {
+            return Optional.empty();
+        }
+        // Formulas would take a plan that has not arrived for zeros.
+        boolean isAbsent = design.isUploaded()
+                && design.lines().values().stream()
+                        .allMatch(each -> totals.apply(each, figure).equals(Value.NONE));
+        return Optional.of(
+                isAbsent ? new Value.Missing(Message.of("consolidated.empty-column")) : totals.apply(line, figure));
     }
 
     /** A range may pass over captions, but over no number that was left out. */
@@ -136,10 +167,11 @@ final class FigureCells {
             double expected = total.get().doubleValue();
             double value = cell.getNumericCellValue();
             // A total of 18.7 in place of the formula's 0.187 would show as 1870 %.
-            boolean showsPercent = cell.getCellStyle().getDataFormatString().matches(".*[0#](\\\\? )?%.*");
-            holds = isNear(value, expected) || (showsPercent && isNear(100 * value, expected));
+            holds = isNear(value, expected) || (showsPercent(cell) && isNear(100 * value, expected));
             if (!holds && formula.joinsLines(cell.getColumnIndex())) {
                 note(cell, Message.of("consolidated.differs"));
+            } else if (!holds && formula.text().contains("/")) {
+                note(cell, Message.of("consolidated.ratio"));
             }
         }
         if (!holds) {

@@ -157,6 +157,32 @@ class LentLayoutTest {
     }
 
     @Test
+    void namesASummedRatioAndATotalThatMayBeInPercent() throws IOException {
+        totals.put("Share", List.of(75, 72));
+        SentForm lender = sent(true, "North", FORM.replace("|=B6", "|=B6/B$7").replace("=C5/777", "1"));
+        CellUtil.setCellStyleProperty(
+                lender.sheet().orElseThrow().getRow(7).getCell(2), CellPropertyType.DATA_FORMAT, (short) 9);
+
+        assertThat(TestSheets.lines(report(lender, Optional.empty()), 0))
+                .contains("Share|75=ROUND(B5/B7*100,1)|72")
+                .anyMatch(note -> note.startsWith("C6: the form's formula gives another ratio"))
+                .anyMatch(note -> note.startsWith("C8: the total may be a fraction"));
+    }
+
+    @Test
+    void namesAnUploadedColumnWithoutValues() throws IOException {
+        Design lent = design(sent(true, "North", FORM.replaceAll("=[^|\n]+", "1")), Optional.empty())
+                .orElseThrow();
+        ConsolidatedBook book = new ConsolidatedBook(
+                new Design(lent.sheet(), lent.header(), lent.texts(), lent.lines(), lent.figures(), true), "en");
+        book.add("All", Map.of(), (line, column) -> column.equals("1") ? Value.NONE : total(line, column), List.of());
+
+        assertThat(TestSheets.lines(book.finish("Costs"), 0))
+                .contains("|30|–")
+                .anyMatch(note -> note.startsWith("C5") && note.contains("no values for this period"));
+    }
+
+    @Test
     void aFileThatLacksALineLendsNoLayout() throws IOException {
         assertThat(design(sent(true, "North", FORM.replace("Tyres", "Oil")), Optional.empty()))
                 .isEmpty();

@@ -74,6 +74,13 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
                                 .toList()));
     }
 
+    /** Counts the rows whose numbers a sum would lose, since another of their cells is empty. */
+    Optional<Aggregate> gaps() {
+        return term.gaps()
+                .filter(any -> kind == Kind.SUM)
+                .map(gaps -> new Aggregate(rules, Kind.COUNT, gaps, named, conditions));
+    }
+
     String unit() {
         DatasetContract contract = rules.contract();
         return term.column()

@@ -7,6 +7,7 @@ import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.Value;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
@@ -44,6 +45,11 @@ final class DatasetCells {
     /** For each period, its counted cells by their keys. Without it, each line of a table would search all cells. */
     private final IdentityHashMap<List<Cell>, Map<Index, Map<List<String>, List<Cell>>>> indexes =
             new IdentityHashMap<>();
+
+    /** For a period, a file that may or may not belong to it. */
+    private final IdentityHashMap<List<Cell>, String> unclear = new IdentityHashMap<>();
+
+    private final Map<RowTerm, Optional<Message>> otherUnits = new HashMap<>();
 
     private record Index(CellQuery.Input input, List<String> groups) {}
 
@@ -90,7 +96,9 @@ final class DatasetCells {
                         ? formulas.inputs(column).stream()
                         : OverviewColumns.numbers(rules.contract().columns()).stream()
                                 .map(Column::name));
-        return Stream.concat(Stream.of(aggregate), inputs.map(column -> aggregate.totalOf(column, List.of())));
+        return Stream.concat(
+                Stream.concat(Stream.of(aggregate), aggregate.gaps().stream()),
+                inputs.map(column -> aggregate.totalOf(column, List.of())));
     }
 
     private static Optional<String> summed(Aggregate aggregate) {
@@ -107,12 +115,16 @@ final class DatasetCells {
 
     /** The cells that are about some days. */
     List<Cell> during(Days days) {
-        return byDays.computeIfAbsent(
-                days,
-                any -> current(cells.stream()
-                        .filter(cell -> cell.day().isPresent() || rows.time().isEmpty() || days.equals(Days.ALL))
-                        .filter(cell -> Periods.overlap(Periods.covered(cell, rules, 0), days))
-                        .toList()));
+        return byDays.computeIfAbsent(days, any -> {
+            List<Cell> period = current(cells.stream()
+                    .filter(cell -> cell.day().isPresent() || rows.time().isEmpty() || days.equals(Days.ALL))
+                    .filter(cell -> Periods.overlap(Periods.covered(cell, rules, 0), days))
+                    .toList());
+            if (Recording.of(rules.contract()).isEmpty()) { // the name of a run is no period
+                Periods.unclear(period, days).ifPresent(file -> unclear.put(period, file));
+            }
+            return period;
+        });
     }
 
     /** Of snapshots, only each sender's last one. */
@@ -147,8 +159,11 @@ final class DatasetCells {
     }
 
     Value value(Aggregate aggregate, Selection line) {
-        if (lack.isPresent()) {
-            return new Value.Missing(lack.get());
+        Optional<Message> refusal = lack.or(() -> otherUnit(aggregate))
+                .or(() -> Optional.ofNullable(unclear.get(line.period()))
+                        .map(file -> Message.of("figure.undated").with("file", file)));
+        if (refusal.isPresent()) {
+            return new Value.Missing(refusal.get());
         }
         Selection chosen =
                 aggregate.named().keySet().stream().anyMatch(keys::isOfLines) ? line.without(keys::isOfLines) : line;
@@ -165,6 +180,28 @@ final class DatasetCells {
             return ofSenderColumns(aggregate, chosen);
         }
         return unknown.isEmpty() ? withRatios(aggregate, chosen) : unmatched();
+    }
+
+    /** Present if another dataset states a scale or currency that no column of the figure's own has. */
+    private Optional<Message> otherUnit(Aggregate aggregate) {
+        if (keys.isOwn()
+                || aggregate.kind() == Aggregate.Kind.COUNT
+                || aggregate.term().type() != RowTerm.Type.NUMBER) {
+            return Optional.empty();
+        }
+        return otherUnits.computeIfAbsent(aggregate.term(), term -> {
+            List<StatedUnit> ours = OverviewColumns.numbers(own.columns()).stream()
+                    .flatMap(column -> StatedUnit.of(own, column.name()).stream())
+                    .toList();
+            return term.columns().stream()
+                    .flatMap(column -> StatedUnit.of(rules.contract(), column).stream())
+                    .filter(unit -> !ours.isEmpty() && ours.stream().allMatch(unit::differsFrom))
+                    .findFirst()
+                    .map(unit -> Message.of("figure.other-unit")
+                            .with("dataset", rules.contract().title())
+                            .with("unit", unit.text())
+                            .with("own", ours.get(0).text()));
+        });
     }
 
     private Value unmatched() {
@@ -212,6 +249,13 @@ final class DatasetCells {
 
     /** The total of a form's ratio is the ratio of its totals. */
     private Value withRatios(Aggregate aggregate, Selection line) {
+        if (aggregate
+                .gaps()
+                .filter(gaps ->
+                        !find(gaps, new Aggregation(rows, gaps, keys), line).isEmpty())
+                .isPresent()) {
+            return new Value.Missing(Message.of("figure.partly-empty"));
+        }
         Aggregation aggregation = new Aggregation(rows, aggregate, keys);
         List<Cell> found = find(aggregate, aggregation, line);
         List<String> lines = found.stream()

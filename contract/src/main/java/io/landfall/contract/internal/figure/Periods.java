@@ -9,13 +9,22 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Which days the cells of a dataset are about, so that datasets with periods of different lengths can be matched. */
 final class Periods {
     private static final Pattern YEAR = Pattern.compile("(?<!\\d)20\\d\\d(?!\\d)");
+    private static final Pattern PART_OF_YEAR =
+            Pattern.compile("(?iu)(?<!\\d)(20\\d\\d[-_. ]?(0[1-9]|1[012])|(0[1-9]|1[012])[-_. ]20\\d\\d)(?!\\d)"
+                    + "|(?<!\\p{L})(q[1-4]|jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|sep(t|tember)?"
+                    + "|oct(ober)?|(nov|dec)(ember)?|кв|квартал|марта?|ма[йя]|августа?"
+                    + "|(январ|феврал|апрел|июн|июл|сентябр|октябр|ноябр|декабр)[ья])(?!\\p{L})");
 
     private Periods() {}
 
@@ -35,7 +44,7 @@ final class Periods {
         return new Days(first, first.plusMonths(length).minusDays(1));
     }
 
-    /** A form is about its whole period. Rows without a date are about the year that their file's name has, or else about all days. */
+    /** A form is about its whole period. Rows without a date are about the years that their file's name has, or else about all days. */
     static Days covered(Cell cell, TotalRules rules, int minMonths) {
         int months = Math.max(minMonths, rules.form().map(FixedForm::months).orElse(0));
         if (cell.day().isPresent()) {
@@ -45,12 +54,40 @@ final class Periods {
             }
             return months == 0 ? of(day, "_day") : months(day, months);
         }
-        List<String> years = YEAR.matcher(cell.file().name())
+        return years(cell.file());
+    }
+
+    private static Days years(DatasetRows.File file) {
+        List<Integer> years = YEAR.matcher(file.name())
                 .results()
                 .map(MatchResult::group)
-                .distinct()
+                .map(Integer::valueOf)
                 .toList();
-        return years.size() == 1 ? months(LocalDate.of(Integer.parseInt(years.get(0)), 1, 1), 12) : Days.ALL;
+        return years.isEmpty()
+                ? Days.ALL
+                : new Days(LocalDate.of(Collections.min(years), 1, 1), LocalDate.of(Collections.max(years), 12, 31));
+    }
+
+    /** A file without dates that may be about other days: its name has several years or a part of one, or is one of a numbered series. */
+    static Optional<String> unclear(List<Cell> cells, Days days) {
+        List<DatasetRows.File> cut = cells.stream()
+                .filter(cell -> cell.day().isEmpty())
+                .map(Cell::file)
+                .distinct()
+                .filter(file -> !shared(years(file), days).equals(years(file)))
+                .sorted(Comparator.comparing(DatasetRows.File::name))
+                .toList();
+        Set<List<Object>> series = new HashSet<>();
+        for (DatasetRows.File file : cut) {
+            Days years = years(file);
+            if ((!years.equals(Days.ALL)
+                            && years.first().getYear() != years.last().getYear())
+                    || PART_OF_YEAR.matcher(file.name()).find()
+                    || !series.add(List.of(file.sender(), years, file.name().replaceAll("\\d", "")))) {
+                return Optional.of(file.name());
+            }
+        }
+        return Optional.empty();
     }
 
     /** The whole months of some cells; undated ones count only if there are no others. */

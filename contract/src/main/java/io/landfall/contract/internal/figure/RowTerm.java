@@ -100,6 +100,17 @@ record RowTerm(String pattern, Type type, boolean isExact) {
         return columns().stream().findFirst().filter(any -> pattern.startsWith("{"));
     }
 
+    /** If it adds or subtracts columns: a term that has a value in the rows where only some of them are empty. */
+    Optional<RowTerm> gaps() {
+        List<String> cells = columns().stream().map(name -> "{" + name + "}").toList();
+        if (cells.size() < 2 || !(pattern.contains(" + ") || pattern.contains(" - "))) {
+            return Optional.empty();
+        }
+        String filled = "(CASE WHEN %s IS NULL THEN coalesce(%s) END)"
+                .formatted(String.join(" IS NULL OR ", cells), String.join(", ", cells));
+        return Optional.of(new RowTerm(filled, Type.NUMBER, isExact));
+    }
+
     String sql(DatasetRows rows) {
         return PART.matcher(pattern).replaceAll(part -> Matcher.quoteReplacement(sql(part, rows)));
     }
