@@ -69,6 +69,30 @@ class PublishedFiguresTest {
     }
 
     @Test
+    void placeholdersAreNoReadingsOfARecordingButAmountsOfATable() throws SQLException {
+        dataset(
+                "rig",
+                "t float8, a float8, b int8",
+                "{property: landfall.report, value: {form: recording-summary, columns: {time: t}}}",
+                "{property: landfall.preprocess, value: [{step: scale, column: a, factor: 0.1}]}");
+        dataset("cash", "amount int8");
+        store("rig", "", "VALUES (0, 2, 7), (1, -999.9, 5), (2, 4, -9999)");
+        store("cash", "", "VALUES (-9999), (1)");
+
+        assertThat(read(
+                                Days.ALL,
+                                List.of(),
+                                "AVERAGE([a])",
+                                "MIN([b])",
+                                "MIN([a] + [b])",
+                                "MAX([a]; [b] < 9)",
+                                "MIN([cash]![amount])")
+                        .total())
+                .extracting(value -> value.number().orElseThrow().doubleValue())
+                .containsExactly(3.0, 5.0, 9.0, 2.0, -9999.0);
+    }
+
+    @Test
     void aFormHasTotalsByLineAndRatiosOfTotals() throws SQLException {
         budget();
 

@@ -34,12 +34,8 @@ final class JudgeRun {
         this.engine = engine;
         this.request = request;
         this.rejected = rejected;
-        this.gaps = RunGaps.of(
-                engine,
-                ResultTables.STORED,
-                rejected.withStoredRows(),
-                request.members(),
-                request.scope().isRecording());
+        this.gaps =
+                RunGaps.of(engine, ResultTables.STORED, rejected.withStoredRows(), request.members(), request.scope());
     }
 
     /** Fills the tables of verdict, limits and exceedances. The contract must have a limit. */
@@ -47,7 +43,8 @@ final class JudgeRun {
         List<RunVerdict> limits = new ArrayList<>();
         for (Limit limit : request.sql().evaluation().limits()) {
             int number = limits.size() + 1;
-            LimitSql sql = new LimitSql(limit, request.scope().phase());
+            LimitSql sql =
+                    new LimitSql(limit, request.scope().phase(), request.scope().placeholders());
             LimitCoverage coverage = new LimitCoverage(engine, request.sql().evaluation(), gaps, sql, storedColumns);
             RunVerdict found = judge(number, sql, coverage);
             limits.add(found);
@@ -111,8 +108,8 @@ final class JudgeRun {
         if (any("_applies IS NULL AND " + sql.side() + " <> 0")) {
             return Optional.of(Message.of("verdict.unknown-phase"));
         }
-        if (any("_applies IS NOT FALSE AND " + LimitSql.isPlaceholder(column) + " AND "
-                + sql.excess(Terms.reading(column)) + " > 0")) {
+        if (any("_applies IS NOT FALSE AND " + sql.isPlaceholder() + " AND " + sql.excess(Terms.reading(column))
+                + " > 0")) {
             return Optional.of(Message.of("verdict.placeholder"));
         }
         if (!request.scope().isRecording()) {

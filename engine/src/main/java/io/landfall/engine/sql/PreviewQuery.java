@@ -181,7 +181,7 @@ final class PreviewQuery {
                 series(Optional.of(column).filter(isNumber)),
                 time.isPresent(),
                 phase.isPresent() ? spans(phase.get()) : List.of(),
-                limit.isPresent() ? exceedances(new LimitSql(limit.get(), phase)) : List.of());
+                limit.isPresent() ? exceedances(new LimitSql(limit.get(), phase, scope.placeholders())) : List.of());
     }
 
     private List<Row> rows(String values, String order) throws SQLException {
@@ -226,8 +226,7 @@ final class PreviewQuery {
     }
 
     private List<Exceedance> exceedances(LimitSql limit) throws SQLException {
-        String rows = RunGaps.of(engine, "_shown", "_shown", List.of(), scope.isRecording())
-                .inPieces(limit.limit());
+        String rows = RunGaps.of(engine, "_shown", "_shown", List.of(), scope).inPieces(limit.limit());
         String query = "SELECT from_s, to_s, coalesce(peak_s, from_s), peak FROM (" + limit.exceedances(rows)
                 + ") WHERE from_s IS NOT NULL ORDER BY from_row LIMIT " + MAX_SPANS;
         return engine.texts(query).stream()

@@ -1,6 +1,8 @@
 package io.landfall.engine.sql;
 
 import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.internal.recording.Placeholders;
+import io.landfall.engine.sql.formula.Scope;
 import io.landfall.engine.sql.recording.LimitSql;
 import io.landfall.engine.sql.recording.Terms;
 import java.math.BigDecimal;
@@ -34,12 +36,14 @@ final class RunGaps {
     private static final String EACH_ROW = "true";
 
     private final SqlEngine engine;
+    private final Placeholders placeholders;
 
     /** The tables of gaps, by the condition of the rows that have a reading. Complete channels share one. */
     private final Map<String, String> tables = new HashMap<>();
 
-    private RunGaps(SqlEngine engine) {
+    private RunGaps(SqlEngine engine, Placeholders placeholders) {
         this.engine = engine;
+        this.placeholders = placeholders;
     }
 
     /**
@@ -48,17 +52,17 @@ final class RunGaps {
      * @param stored a table with {@code _row} and {@code _seconds}
      * @param all has the {@code _row} of rejected rows, too. Rows without a time at an edge lengthen the run by a mean interval each
      * @param members the rows at which a further file of a zip begins, which may have other channels for the same times
-     * @param isRecording false for a table, whose rows have no rate, and so no clock and no gaps
+     * @param scope may be that of a table, whose rows have no rate, and so no clock and no gaps
      */
-    static RunGaps of(SqlEngine engine, String stored, String all, List<Long> members, boolean isRecording)
+    static RunGaps of(SqlEngine engine, String stored, String all, List<Long> members, Scope scope)
             throws SQLException {
         String member = members.isEmpty()
                 ? ""
                 : "PARTITION BY len(list_filter(" + members + ", lambda _first: _first <= _row))";
         String order = " OVER (" + member + " ORDER BY _row)";
         String steps = "(SELECT *, lag(_seconds IGNORE NULLS)" + order + " - _seconds AS _back FROM " + stored + ")";
-        long restarts = isRecording ? engine.number("SELECT count(*) FROM " + steps + " WHERE _back > 1") : 0;
-        String clock = isRecording ? "_seconds" : "NULL::DOUBLE";
+        long restarts = scope.isRecording() ? engine.number("SELECT count(*) FROM " + steps + " WHERE _back > 1") : 0;
+        String clock = scope.isRecording() ? "_seconds" : "NULL::DOUBLE";
         engine.execute(
                 restarts == 0 || restarts > 1 + MAX_RESTARTS * engine.number("SELECT count(*) FROM " + stored)
                         ? "CREATE VIEW " + ROWS + " AS SELECT *, " + clock + " AS _clock FROM " + stored
@@ -70,7 +74,7 @@ final class RunGaps {
                 FROM (SELECT min(_clock) AS _start, max(_clock) AS _end, min(_row) AS _first, max(_row) AS _last,
                     (_end - _start) / greatest(_last - _first, 1) AS _mean FROM %2$s WHERE isfinite(_clock))
                 """.formatted(SPAN, ROWS, all));
-        return new RunGaps(engine);
+        return new RunGaps(engine, scope.placeholders());
     }
 
     /** Whether time passes in the run. Otherwise it has no gaps. */
@@ -83,7 +87,7 @@ final class RunGaps {
         List<String> found = new ArrayList<>();
         for (String column : columns) {
             String isRead = "(%1$s IS NOT NULL AND (isnan(TRY_CAST(%1$s AS DOUBLE)) OR %2$s) IS NOT TRUE)"
-                    .formatted(Terms.name(column), LimitSql.isPlaceholder(column));
+                    .formatted(Terms.name(column), placeholders.sql(column, Terms.reading(column), "DOUBLE"));
             boolean isComplete = engine.number("SELECT count(*) FROM " + ROWS + " WHERE NOT " + isRead) == 0;
             found.add(table(isComplete ? EACH_ROW : isRead));
         }

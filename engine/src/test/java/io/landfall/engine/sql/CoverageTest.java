@@ -71,6 +71,29 @@ class CoverageTest {
     }
 
     @Test
+    void aTableHasNoPlaceholders() throws Exception {
+        DatasetContract table = Reading.contract(COLUMNS, "limits: [{column: a, atLeast: 0}]");
+
+        assertThat(verdicts(runs.of(table, "t,rpm,a,b\n0,0,5,1\n1,0,-9999,1\n")))
+                .containsExactly("fail");
+    }
+
+    @Test
+    void aScaleHidesNoDeadSensor() throws Exception {
+        DatasetContract scaled = Reading.contract(
+                COLUMNS,
+                "report: {form: recording-summary, columns: {time: t}}",
+                "preprocess: [{step: scale, column: a, factor: 0.1}, {step: scale, column: a, factor: 1, offset: 2}]",
+                "limits: [{" + A + "}, {" + B + "}]");
+        String rows = IntStream.rangeClosed(0, 100)
+                .mapToObj(t -> row(t, t > 40 ? -9999 : 10, -997.9))
+                .collect(Collectors.joining("", "t,rpm,a,b\n", ""));
+
+        assertThat(figures(runs.of(scaled, rows)))
+                .containsExactly("not judged|3.0|0.0|0.4|60.0", "pass|-997.9|0.0|1.0|0.0");
+    }
+
+    @Test
     void missingRowsVoidALimitUnlessItAllowsThemOrNeedsALongerExceedance() throws Exception {
         Run run = judge(
                 t -> t > 30 && t < 40 ? "" : row(t, 1, 1),

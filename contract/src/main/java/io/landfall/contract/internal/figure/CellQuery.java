@@ -1,6 +1,8 @@
 package io.landfall.contract.internal.figure;
 
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.recording.Placeholders;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.CountedTimes;
 import io.landfall.contract.internal.total.Days;
@@ -111,14 +113,14 @@ final class CellQuery {
         StringBuilder sql =
                 new StringBuilder("SELECT _file, _row, " + period + " AS period, " + rows.micros(time) + " AS t");
         for (int i = 0; i < keys.size(); i++) {
-            sql.append(", " + keys.get(i).sql(rows) + " AS key" + i);
+            sql.append(", " + measured(keys.get(i)) + " AS key" + i);
         }
         for (int i = 0; i < inputs.size(); i++) {
             String weight = inputs.get(i)
                     .weight(rows.rules().contract())
-                    .map(term -> term.sql(rows))
+                    .map(this::measured)
                     .orElse("1");
-            sql.append(", " + inputs.get(i).term().sql(rows) + " AS value" + i + ", " + weight + " AS weight" + i);
+            sql.append(", " + measured(inputs.get(i).term()) + " AS value" + i + ", " + weight + " AS weight" + i);
         }
         sql.append(" FROM " + rows.table() + " WHERE true");
         if (rows.time().isPresent() && !days.first().equals(LocalDate.MIN)) {
@@ -128,6 +130,20 @@ final class CellQuery {
             sql.append(" AND CAST(" + time + " AS DATE) <= DATE '" + days.last() + "'");
         }
         return sql.toString();
+    }
+
+    /** The SQL of a term. It is empty where one of its channels has a placeholder, as if that cell were empty. */
+    private String measured(RowTerm term) {
+        DatasetContract contract = rows.rules().contract();
+        Placeholders placeholders = Placeholders.of(contract);
+        String isMissing = Recording.of(contract).stream()
+                .flatMap(run -> run.channels().stream().map(Column::name))
+                .filter(term.columns()::contains)
+                .map(channel -> placeholders.sql(channel, rows.floating(channel), rows.doubleType()))
+                .collect(Collectors.joining(" OR "));
+        return isMissing.isEmpty() || term.type() == RowTerm.Type.TEXT
+                ? term.sql(rows)
+                : "CASE WHEN (" + isMissing + ") IS NOT TRUE THEN " + term.sql(rows) + " END";
     }
 
     private boolean hasFewTimes() {
@@ -142,7 +158,9 @@ final class CellQuery {
                 case FIRST -> Measure.Summary.FIRST;
                 case LAST -> Measure.Summary.LAST;
                 case SUM ->
-                    hasFewTimes() ? Measure.Summary.SUM : inputs.get(i).measure().summary();
+                    hasFewTimes()
+                            ? Measure.Summary.SUM
+                            : inputs.get(i).measure().summary();
                 case AVERAGE, MIN, MAX, COUNT, ONLY -> Measure.Summary.NONE;
             };
             String counts = new CountedTimes("value" + i, order(i), grouped).counts(summary);

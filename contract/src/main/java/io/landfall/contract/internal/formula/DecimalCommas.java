@@ -41,6 +41,9 @@ final class DecimalCommas {
     private final Set<Integer> open = new HashSet<>();
     private final Set<Integer> ofOpenCalls = new HashSet<>();
 
+    /** The decimal commas that may also be meant to set off a bound, as in {@code МИН([x]*2,255)}. */
+    private final Set<Integer> doubtful = new HashSet<>();
+
     private record Count(int min, int max) {}
 
     DecimalCommas(String formula, List<Token> tokens) {
@@ -93,6 +96,9 @@ final class DecimalCommas {
         boolean mayClamp = name.matches("MIN|MAX") && inNumbers.stream().anyMatch(this::isBesideBound);
         if (isComplete && looksDecimal && !mayClamp) {
             decimal.addAll(offsets);
+            if (name.matches("MIN|MAX")) {
+                offsets.stream().filter(at -> !followsUnlikelyFactor(at)).forEach(doubtful::add);
+            }
         } else if (isComplete || looksDecimal) {
             open.addAll(offsets);
             ofOpenCalls.addAll(
@@ -105,12 +111,17 @@ final class DecimalCommas {
         int at = tokens.get(comma).start();
         String before = formula.substring(0, at).replaceAll("\\s", "");
         String after = formula.substring(at + 1).replaceAll("\\s", "");
-        if (before.matches(".*[*/][01]")) {
-            return false; // a factor of 0 or 1 is unlikely
+        if (followsUnlikelyFactor(at)) {
+            return false;
         }
         return after.matches("(1|\\d*0)%?[,)].*")
                 || before.matches(".*[(,]-?\\d+0")
                 || (before.matches(".*[(,]-?[01]") && after.matches("\\d+[-+].*"));
+    }
+
+    /** Whether a separator at this offset would leave a factor of 0 or 1. */
+    private boolean followsUnlikelyFactor(int at) {
+        return formula.substring(0, at).replaceAll("\\s", "").matches(".*[*/][01]");
     }
 
     private static boolean takes(String function, int values) {
@@ -140,10 +151,15 @@ final class DecimalCommas {
                 : Optional.of(new TwoReadings(formula, written(Set.of(), ofOpenCalls), written(open, ofOpenCalls)));
     }
 
+    /** The reading that is not taken, if a decimal comma may be meant as a separator. */
+    Optional<String> withBounds() {
+        return doubtful.isEmpty() ? Optional.empty() : Optional.of(written(Set.of(), doubtful));
+    }
+
     private String written(Set<Integer> points, Set<Integer> spaced) {
         StringBuilder text = new StringBuilder();
         for (int at = 0; at < formula.length(); at++) {
-            if (decimal.contains(at) || points.contains(at)) {
+            if ((decimal.contains(at) && !spaced.contains(at)) || points.contains(at)) {
                 text.append('.');
             } else {
                 text.append(formula.charAt(at)).append(spaced.contains(at) ? " " : "");

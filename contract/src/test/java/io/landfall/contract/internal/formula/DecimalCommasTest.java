@@ -55,6 +55,20 @@ class DecimalCommasTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            МАКС([x]-5,2)     | МАКС([x]-5.2)     | МАКС([x]-5, 2)
+            МИН([x]*2,255)    | МИН([x]*2.255)    | МИН([x]*2, 255)
+            МАКС([x]*1,5-5,2) | МАКС([x]*1.5-5.2) | МАКС([x]*1.5-5, 2)
+            """)
+    void warnsOfADecimalCommaThatMaySetOffABound(String written, String taken, String other) {
+        assertThat(shape(Parser.parse(written))).isEqualTo(shape(Parser.parse(taken)));
+        assertThat(TwoReadings.warnings(List.of(written, taken, other, "МАКС([x]*1,5)")))
+                .singleElement()
+                .satisfies(
+                        warning -> assertThat(warning.english()).contains("calculated as " + taken, "else " + other));
+    }
+
     private static String shape(Node node) {
         return node.text() + node.parts().stream().map(DecimalCommasTest::shape).toList();
     }

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.formula.Phases;
+import io.landfall.contract.internal.recording.Placeholders;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import java.util.List;
@@ -28,12 +29,20 @@ public record Scope(
         Optional<TimeBase> time,
         Optional<String> phase,
         boolean isRecording,
+        Placeholders placeholders,
         Map<String, String> types,
         Map<String, FormulaNames> others,
         Map<String, String> zones) {
     /** For SQL without a contract. */
     public static final Scope NONE = new Scope(
-            new FormulaNames(List.of()), Optional.empty(), Optional.empty(), false, Map.of(), Map.of(), Map.of());
+            new FormulaNames(List.of()),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Placeholders.NONE,
+            Map.of(),
+            Map.of(),
+            Map.of());
 
     /** That of a contract, with the contracts of other datasets by name. */
     public static Scope of(DatasetContract contract, Map<String, DatasetContract> others) {
@@ -47,6 +56,7 @@ public record Scope(
                                 .map(Phases::column)
                                 .findFirst()),
                 recording.isPresent(),
+                Placeholders.of(contract),
                 contract.columns().stream()
                         .filter(Column::isComputed)
                         .collect(Collectors.toMap(Column::name, Scope::type)),

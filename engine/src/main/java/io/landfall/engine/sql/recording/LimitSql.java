@@ -1,9 +1,8 @@
 package io.landfall.engine.sql.recording;
 
 import io.landfall.contract.internal.formula.Limit;
-import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.recording.Placeholders;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Finds the exceedances of a limit: readings that follow each other strictly beyond the same bound. Empty cells interrupt none, and
@@ -12,17 +11,15 @@ import java.util.stream.Collectors;
  *
  * @param phaseColumn that of the dataset
  */
-public record LimitSql(Limit limit, Optional<String> phaseColumn) {
-    /** A term for whether a column has one of {@link Recording#PLACEHOLDERS}. */
-    public static String isPlaceholder(String column) {
-        return Recording.PLACEHOLDERS.stream()
-                .map(String::valueOf)
-                .collect(Collectors.joining(", ", "(" + Terms.reading(column) + " IN (", "))"));
+public record LimitSql(Limit limit, Optional<String> phaseColumn, Placeholders placeholders) {
+    /** A term for whether a row has a placeholder for its reading. */
+    public String isPlaceholder() {
+        return placeholders.sql(limit.column(), Terms.reading(limit.column()), "DOUBLE");
     }
 
     /** A term for the reading of a row; empty if it has none. */
     public String reading() {
-        return "if(" + isPlaceholder(limit.column()) + ", NULL, " + Terms.reading(limit.column()) + ")";
+        return "if(" + isPlaceholder() + ", NULL, " + Terms.reading(limit.column()) + ")";
     }
 
     /** A term for how far a value is beyond the limit; negative within it. */

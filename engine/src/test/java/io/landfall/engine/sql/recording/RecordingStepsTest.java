@@ -3,6 +3,7 @@ package io.landfall.engine.sql.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.internal.recording.Placeholders;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.recording.TimeBase.Unit;
 import java.math.BigDecimal;
@@ -155,7 +156,8 @@ class RecordingStepsTest {
                 Optional.of("it's on").filter(any -> inPhase));
         String found = values(
                 "concat(from_row, '-', to_row, ':', (peak * 100)::BIGINT, '@', (peak_s * 10)::BIGINT)",
-                "SELECT *, peak_row AS _row FROM (" + new LimitSql(limit, Optional.of("p")).exceedances(rows) + ")");
+                "SELECT *, peak_row AS _row FROM ("
+                        + new LimitSql(limit, Optional.of("p"), Placeholders.NONE).exceedances(rows) + ")");
         assertThat(expected).hasSizeGreaterThan(10);
         assertThat(found).isEqualTo(String.join(" ", expected));
     }
