@@ -90,6 +90,7 @@ class PublishedFiguresTest {
                         .total())
                 .extracting(value -> value.number().orElseThrow().doubleValue())
                 .containsExactly(3.0, 5.0, 9.0, 2.0, -9999.0);
+        assertThat(lines(Days.ALL, "_file", "SUM([a] + [b])")).containsExactly("f1-g1|partly-empty");
     }
 
     @Test

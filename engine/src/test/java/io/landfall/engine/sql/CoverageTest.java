@@ -94,6 +94,19 @@ class CoverageTest {
     }
 
     @Test
+    void aRequiredPhaseThatGoesBlankHidesNoExceedance() throws Exception {
+        DatasetContract contract = Reading.contract(
+                "{name: t, logicalType: number}, {name: a, logicalType: number}, {name: mode, logicalType: string, required: true}",
+                "report: {form: recording-summary, columns: {time: t, phase: mode}}",
+                "limits: [{" + A + ON + "}]");
+        String rows = IntStream.rangeClosed(0, 100)
+                .mapToObj(t -> t + (t < 60 ? ",1,on\n" : ",99,\n"))
+                .collect(Collectors.joining("", "t,a,mode\n", ""));
+
+        assertThat(verdicts(runs.of(contract, rows))).containsExactly(OPEN);
+    }
+
+    @Test
     void missingRowsVoidALimitUnlessItAllowsThemOrNeedsALongerExceedance() throws Exception {
         Run run = judge(
                 t -> t > 30 && t < 40 ? "" : row(t, 1, 1),

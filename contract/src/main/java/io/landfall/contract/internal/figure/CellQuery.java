@@ -132,18 +132,22 @@ final class CellQuery {
         return sql.toString();
     }
 
-    /** The SQL of a term. It is empty where one of its channels has a placeholder, as if that cell were empty. */
+    /** The SQL of a term, in which a channel's placeholder is an empty cell. */
     private String measured(RowTerm term) {
         DatasetContract contract = rows.rules().contract();
         Placeholders placeholders = Placeholders.of(contract);
-        String isMissing = Recording.of(contract).stream()
+        List<String> channels = Recording.of(contract).stream()
                 .flatMap(run -> run.channels().stream().map(Column::name))
-                .filter(term.columns()::contains)
-                .map(channel -> placeholders.sql(channel, rows.floating(channel), rows.doubleType()))
-                .collect(Collectors.joining(" OR "));
-        return isMissing.isEmpty() || term.type() == RowTerm.Type.TEXT
-                ? term.sql(rows)
-                : "CASE WHEN (" + isMissing + ") IS NOT TRUE THEN " + term.sql(rows) + " END";
+                .filter(name ->
+                        term.type() != RowTerm.Type.TEXT && term.columns().contains(name))
+                .toList();
+        String pattern = term.pattern();
+        for (String channel : channels) {
+            String cell = "{" + channel + "}";
+            String isMissing = placeholders.sql(channel, rows.floating(channel), rows.doubleType());
+            pattern = pattern.replace(cell, "(CASE WHEN NOT " + isMissing + " THEN " + cell + " END)");
+        }
+        return new RowTerm(pattern, term.type(), term.isExact()).sql(rows);
     }
 
     private boolean hasFewTimes() {
