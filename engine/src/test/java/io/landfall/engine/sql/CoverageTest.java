@@ -99,11 +99,14 @@ class CoverageTest {
                 "{name: t, logicalType: number}, {name: a, logicalType: number}, {name: mode, logicalType: string, required: true}",
                 "report: {form: recording-summary, columns: {time: t, phase: mode}}",
                 "limits: [{" + A + ON + "}]");
-        String rows = IntStream.rangeClosed(0, 100)
-                .mapToObj(t -> t + (t < 60 ? ",1,on\n" : ",99,\n"))
-                .collect(Collectors.joining("", "t,a,mode\n", ""));
+        // A single last reading of 99 is nearly the sum of the others.
+        for (int blankFrom : List.of(60, 100)) {
+            String rows = IntStream.rangeClosed(0, 100)
+                    .mapToObj(t -> t + (t < blankFrom ? ",1,on\n" : ",99,\n"))
+                    .collect(Collectors.joining("", "t,a,mode\n", ""));
 
-        assertThat(verdicts(runs.of(contract, rows))).containsExactly(OPEN);
+            assertThat(verdicts(runs.of(contract, rows))).containsExactly(OPEN);
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.landfall.contract.internal.policy;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Mode;
+import io.landfall.contract.internal.recording.Recording;
 
 /**
  * What a doubt does under a contract: nothing, amber, or a question. A contract agrees to the questions of the release that
@@ -10,11 +11,12 @@ import io.landfall.contract.dataset.ReadingRules.Mode;
  */
 public final class DoubtPolicy {
     /** That of the contracts that drafts give, and of a file without a contract. */
-    public static final DoubtPolicy OF_DRAFTS = new DoubtPolicy(Mode.ASK, true, false, false);
+    public static final DoubtPolicy OF_DRAFTS = new DoubtPolicy(Mode.ASK, true, false, false, false);
 
     private final Mode mode;
     private final boolean hasSeries;
     private final boolean hasGroups;
+    private final boolean isOfRuns;
     private final boolean neverWaits;
 
     /** What follows from a doubt. */
@@ -26,10 +28,11 @@ public final class DoubtPolicy {
         QUESTION
     }
 
-    private DoubtPolicy(Mode mode, boolean hasSeries, boolean hasGroups, boolean neverWaits) {
+    private DoubtPolicy(Mode mode, boolean hasSeries, boolean hasGroups, boolean isOfRuns, boolean neverWaits) {
         this.mode = mode;
         this.hasSeries = hasSeries;
         this.hasGroups = hasGroups;
+        this.isOfRuns = isOfRuns;
         this.neverWaits = neverWaits;
     }
 
@@ -38,17 +41,24 @@ public final class DoubtPolicy {
                 contract.reading().mode(),
                 contract.series().isPresent(),
                 !contract.reading().fromGroup().isEmpty(),
+                !contract.evaluation().limits().isEmpty()
+                        && Recording.of(contract).isPresent(),
                 false);
     }
 
     /** The policy for a file that can be read as it is declared. Release 1.0 sealed it, so it waits only if the contract asks. */
     public DoubtPolicy forDeclaredFile() {
-        return new DoubtPolicy(mode, hasSeries, hasGroups, !findsLayout());
+        return new DoubtPolicy(mode, hasSeries, hasGroups, isOfRuns, !findsLayout());
     }
 
     /** Whether the file is one that release 1.0 sealed: it keeps its declared reading, and each question about that is only amber. */
     public boolean neverWaits() {
         return neverWaits;
+    }
+
+    /** Whether a sum without a label is always a doubt. In a run with limits, it may be the reading that breaks one. */
+    public boolean doubtsUnlabelledSums() {
+        return isOfRuns;
     }
 
     /** Whether only what is declared is read, so that reading raises no doubt. */

@@ -263,7 +263,9 @@ final class LineDoubts {
         }
         boolean isPlain = line.hasAny(Sign.NO_NAME, Sign.SPARSE) || (line.isExact && line.evidence > BEYOND_CHANCE);
         boolean isSure = line.isProven && line.margin > (isPlain ? 1 : CLEAR);
-        if (line.has(Sign.LACKS_NAMES) && (isSure || line.has(Sign.DERIVED))) {
+        if (line.has(Sign.LACKS_NAMES)
+                && (isSure || line.has(Sign.DERIVED))
+                && (line.has(Sign.STATISTIC_WORD) || !decisions.policy().doubtsUnlabelledSums())) {
             return null;
         }
         if (line.has(Sign.STATISTIC_WORD) || line.hasAny(Sign.BESIDE_STATISTIC, Sign.BELOW_STATISTIC)) {
