@@ -185,6 +185,9 @@ public final class Hdfs implements ContractFiles {
 
     @Override
     public List<String> names(String folder) throws IOException {
+        if (files instanceof ScratchFiles scratch) {
+            return scratch.names(path(folder));
+        }
         List<String> names = new ArrayList<>();
         each(folder, child -> names.add(child.name()));
         return names;

@@ -7,10 +7,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.OpenOption;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileAlreadyExistsException;
@@ -53,6 +58,16 @@ final class ScratchFiles extends RawLocalFileSystem {
                 || (!folder.startsWith(below)
                         && makeFolder(Objects.requireNonNull(below.getParent()))
                         && (made.mkdir() || made.isDirectory()));
+    }
+
+    /** The names in a folder, without reading the status of each file; none if it is not there. */
+    List<String> names(Path below) throws IOException {
+        try (Stream<java.nio.file.Path> children = Files.list(local(below))) {
+            return children.map(child -> String.valueOf(child.getFileName()))
+                    .collect(Collectors.toCollection(ArrayList::new));
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return new ArrayList<>();
+        }
     }
 
     /** Renames as HDFS does. No other process uses the folder, so a lock makes it atomic. */

@@ -91,6 +91,7 @@ final class ValidRows {
                     ? Math.pow(10, decimal.scale())
                     : 1;
         }
+        figures.reserve(Math.min(batch.selected(), figures.limit() - figures.size()));
         for (int n = 0; n < batch.selected(); n++) {
             int row = batch.selectedRow(n);
             for (int column = 0; column < cells.length; column++) {

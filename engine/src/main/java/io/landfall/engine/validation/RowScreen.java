@@ -416,14 +416,22 @@ public final class RowScreen {
             int headerLength = texts.length == columns.size()
                     ? columns.get(column).source().getBytes(charset).length
                     : -1;
+            // A name that ends like a label, as "Town Hall" ends like "overall", may stand in thousands of rows.
+            int plainStart = 0;
+            int plainEnd = 0;
             for (int row : rows) {
                 int start = SliceBatch.start(slices[row]);
-                int length = SliceBatch.length(slices[row]);
-                if (!missing[row]
-                        && (length == headerLength || isSuspect(data, start, start + length))
-                        && isOdd(new String(data, start, length, charset), columns.get(column), onlyTotals)) {
+                int end = start + SliceBatch.length(slices[row]);
+                if (missing[row]
+                        || (end - start != headerLength && !isSuspect(data, start, end))
+                        || (plainEnd > 0 && Arrays.equals(data, start, end, data, plainStart, plainEnd))) {
+                    continue;
+                }
+                if (isOdd(new String(data, start, end - start, charset), columns.get(column), onlyTotals)) {
                     return row;
                 }
+                plainStart = start;
+                plainEnd = end;
             }
         }
         return -1;

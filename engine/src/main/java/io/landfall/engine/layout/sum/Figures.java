@@ -20,6 +20,7 @@ public final class Figures {
     private static final int MAX_CELLS = 4_000_000;
     private static final int MIN_LINES = 5_000;
     private static final int MIN_REPEATED = 6;
+    private static final int MIN_CAPACITY = 128;
 
     /** Larger numbers are codes, or marks for missing values. */
     private static final double MAX_VALUE = 1e17;
@@ -36,6 +37,7 @@ public final class Figures {
     private int size;
     private boolean isFolded;
     private boolean hasOrderedTimes = true;
+    private boolean hasSharedTime;
 
     /** Has a column for each field of numbers. */
     public Figures(List<CellKind> kinds) {
@@ -55,13 +57,20 @@ public final class Figures {
         return kinds.contains(CellKind.TIME) && !kinds.contains(CellKind.TEXT);
     }
 
-    /** Adds a line. Its time is equal for lines of the same date, and 0 if it has none. */
-    public void add(double[] cells, long time) {
-        if (size == times.length) {
-            int capacity = Math.max(128, size + size / 2);
+    /** Makes room for so many further lines at once. */
+    public void reserve(int lines) {
+        if (size + lines > times.length) {
+            int capacity = size + Math.max(lines, size / 2);
             Arrays.setAll(values, column -> Arrays.copyOf(values[column], capacity));
             times = Arrays.copyOf(times, capacity);
             rows = Arrays.copyOf(rows, capacity);
+        }
+    }
+
+    /** Adds a line. Its time is equal for lines of the same date, and 0 if it has none. */
+    public void add(double[] cells, long time) {
+        if (size == times.length) {
+            reserve(MIN_CAPACITY);
         }
         for (int column = 0; column < fields.length; column++) {
             boolean isUnreadable = Math.abs(cells[column]) > MAX_VALUE;
@@ -71,6 +80,7 @@ public final class Figures {
             }
         }
         hasOrderedTimes &= time != 0 && (size == 0 || time >= times[size - 1]);
+        hasSharedTime |= size > 0 && time == times[size - 1];
         times[size] = time;
         rows[size++] = 1;
     }
@@ -159,6 +169,11 @@ public final class Figures {
 
     boolean isUnreadable(int line, int column) {
         return unreadable[column].get(line);
+    }
+
+    /** Whether each line is later than the one before, as in a log. */
+    boolean hasOwnTimes() {
+        return hasOrderedTimes && !hasSharedTime;
     }
 
     /** Whether each line has a time, and none is earlier than the one before. */

@@ -74,6 +74,9 @@ public final class SumFinder {
 
     /** The sums that are likelier than not, and all those of lines with a hint, in the order of their lines. */
     public static List<Sum> find(Figures figures, Clues clues) {
+        if (figures.hasOwnTimes() && !hasHints(figures, clues)) {
+            return List.of(); // a sum without a hint has the time of its parts
+        }
         BitSet chance = new BitSet();
         Clues rest = new Without(clues, chance);
         List<Sum> likely = List.of();
