@@ -129,6 +129,26 @@ class ConsolidatedTest {
         assertThat(TestSheets.lines(report, 2)).contains("South, for Q1 2026, EUR thousands", "Tea|30|36=B6*1.2");
     }
 
+    @Test
+    void anotherWorkbookGetsTrueHeadsAndPercentages() throws IOException {
+        store(FileFormat.XLSX);
+        FormArchive saved =
+                upload(workbook("Board\n\nGoods|Sold for March|Points|Part|Unknown\nTea||0.0%|0.0%|0.0%\nAll"));
+        List<String> figures = List.of(
+                "SUM([Quantity])",
+                "SUM([Quantity]) / 7500 * 100",
+                "SUM([Price]) / SUM([Quantity])",
+                "SUM([Quantity]) - 59.2");
+        List<FormColumns.Choice> chosen = FormColumns.in(saved).orElseThrow().columns().stream()
+                .map(column -> column.with(figures.get(column.index() - 1)))
+                .toList();
+        upload(new FormColumns(chosen, List.of(), true).addedTo(saved));
+
+        assertThat(TestSheets.lines(report("board"), 0))
+                .contains("Goods|Sold for Q1 2026|Points|Part|Unknown", "Tea|60|0.8%|116.7%|0.8")
+                .anyMatch(note -> note.startsWith("E4: the total may be a fraction"));
+    }
+
     private void store(FileFormat format) throws IOException {
         send(format, "North", "2026-01", "'Tea', 10, 10", "'Rice', 40, 40", "'All', 50, 50", "'Share', 20, 20");
         send(format, "North", "2026-03", "'Tea', 20, 40", "'Rice', 30, 60", "'All', 50, 100", "'Share', 40, 40");

@@ -1,5 +1,6 @@
 package io.landfall.report.consolidation;
 
+import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.message.Message;
 import io.landfall.report.calculation.Calculation;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellPropertyType;
@@ -43,12 +45,14 @@ final class ConsolidatedBook {
     private final XSSFWorkbook workbook = new XSSFWorkbook();
     private final CellStyle note = workbook.createCellStyle();
     private final Design design;
+    private final Function<String, Optional<Percent>> scales;
     private final Styles styles;
     private final CellRangeAddress area;
     private final String language;
 
-    ConsolidatedBook(Design design, String language) {
+    ConsolidatedBook(Design design, Function<String, Optional<Percent>> scales, String language) {
         this.design = design;
+        this.scales = scales;
         this.language = language;
         this.styles = new Styles(design.sheet().getWorkbook(), workbook);
         this.area = new CellRangeAddress(0, design.lastRow(), 0, design.lastColumn());
@@ -75,7 +79,7 @@ final class ConsolidatedBook {
         // A head that is too long for its column would be cut off in print.
         sheet.getRow(design.header())
                 .forEach(cell -> CellUtil.setCellStyleProperty(cell, CellPropertyType.WRAP_TEXT, true));
-        List<Message> ofCells = new FigureCells(design, sheet, totals).write();
+        List<Message> ofCells = new FigureCells(design, scales, sheet, totals).write();
         design.figures().keySet().forEach(column -> fit(sheet, column));
         sheet.createRow(area.getLastRow() + 1);
         notes.forEach(text -> note(sheet, text));

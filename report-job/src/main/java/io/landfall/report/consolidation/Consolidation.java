@@ -78,10 +78,9 @@ public final class Consolidation {
         Optional<Path> template = source.form().workbook(source.language());
         if (template.isPresent()) {
             Design design = uploaded(template.get());
-            return fill(
-                    title,
-                    design,
-                    new FormTotals(design.figures().values(), contract, queries.datasets(), queries.figures()));
+            FormTotals totals =
+                    new FormTotals(design.figures().values(), contract, queries.datasets(), queries.figures());
+            return fill(title, withTrueHeads(design, totals), totals);
         }
         Map<String, String> figures = FormColumns.totalsOf(contract);
         FormTotals totals = new FormTotals(figures.values(), contract, List.of(), queries.figures());
@@ -89,7 +88,7 @@ public final class Consolidation {
         if (figures.isEmpty()) {
             throw new ReportRefusedException(Message.of("consolidated.no-figures"));
         }
-        return fill(title, lent(figures, totals.lines()), totals);
+        return fill(title, lent(figures, totals), totals);
     }
 
     private Design uploaded(Path template) throws IOException {
@@ -110,19 +109,33 @@ public final class Consolidation {
         return empty.design(chosen, form.months() == 12);
     }
 
-    private Design lent(Map<String, String> figures, List<String> lines) {
+    private Design lent(Map<String, String> figures, FormTotals totals) {
+        List<String> lines = totals.lines();
         boolean isOfSeveralPeriods = days.filter(all -> all.first().isBefore(form.firstDay(all.last())))
                 .isPresent();
         // A sender may have typed over formulas, or pasted values.
         return sent.stream()
                 .filter(lender -> lender.day().equals(sent.get(0).day()) || lender.fitsLaterPeriods())
-                .flatMap(lender -> lender.design(titleOf(lender), lines, figures, isOfSeveralPeriods).stream())
+                .flatMap(lender -> lender.design(titleOf(lender), lines, figures).stream())
                 .max(Comparator.comparingLong(Design::formulas))
-                .orElseGet(() -> PlainDesign.of(
-                        contract,
-                        sent.isEmpty() ? new TreeMap<>() : titleOf(sent.get(0)).above(),
-                        lines,
-                        figures));
+                .map(design -> isOfSeveralPeriods ? withTrueHeads(design, totals) : design)
+                .orElseGet(() -> withTrueHeads(
+                        PlainDesign.of(
+                                contract,
+                                sent.isEmpty()
+                                        ? new TreeMap<>()
+                                        : titleOf(sent.get(0)).above(),
+                                lines,
+                                figures),
+                        totals));
+    }
+
+    private Design withTrueHeads(Design design, FormTotals totals) {
+        days.map(period -> new Heads(period, form.months(), totals::isAdded).fit(design))
+                .filter(kept -> !kept.isEmpty())
+                .ifPresent(kept ->
+                        gaps.add(Message.of("consolidated.heads").with("heads", Phrases.first(kept, MAX_NAMED))));
+        return design;
     }
 
     /** Only files of one kind can be compared: the others have a row of the title in one text. */
@@ -149,7 +162,7 @@ public final class Consolidation {
         SheetTexts texts = new SheetTexts(design, contract, days, unit, source.language());
         List<String> senders = totals.senders();
         List<String> remarks = remarks();
-        ConsolidatedBook book = new ConsolidatedBook(design, source.language());
+        ConsolidatedBook book = new ConsolidatedBook(design, totals::scale, source.language());
         book.add(in(Message.of("consolidated.sheet")), texts.ofAll(), totals::ofAll, notes(senders, remarks.stream()));
         for (String sender : senders) {
             List<String> names = Stream.concat(

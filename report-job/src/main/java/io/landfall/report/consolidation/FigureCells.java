@@ -1,5 +1,6 @@
 package io.landfall.report.consolidation;
 
+import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellPropertyType;
 import org.apache.poi.ss.usermodel.CellType;
@@ -33,6 +35,7 @@ final class FigureCells {
     private static final int MAX_NAMED = 10;
 
     private final Design design;
+    private final Function<String, Optional<Percent>> scales;
     private final Sheet sheet;
     private final BiFunction<String, String, Value> totals;
     private final FormulaEvaluator evaluator;
@@ -43,8 +46,13 @@ final class FigureCells {
     private final Map<Message, List<String>> notes = new LinkedHashMap<>();
 
     /** Takes the totals by line and by the formula of the column. */
-    FigureCells(Design design, Sheet sheet, BiFunction<String, String, Value> totals) {
+    FigureCells(
+            Design design,
+            Function<String, Optional<Percent>> scales,
+            Sheet sheet,
+            BiFunction<String, String, Value> totals) {
         this.design = design;
+        this.scales = scales;
         this.sheet = sheet;
         this.totals = totals;
         this.evaluator = sheet.getWorkbook().getCreationHelper().createFormulaEvaluator();
@@ -87,7 +95,7 @@ final class FigureCells {
         boolean isKnown =
                 isCalculated || number.isPresent() || (formula.isEmpty() && total.equals(Optional.of(Value.NONE)));
         if (!isCalculated && number.isPresent()) {
-            isKnown = writeNumber(cell, number.get().doubleValue());
+            isKnown = writeNumber(cell, number.get());
         } else if (!isKnown && cell.getCellType() == CellType.BLANK && (total.isPresent() || formula.isPresent())) {
             cell.setCellValue(NO_FIGURE);
             if (design.isUploaded() && total.orElse(Value.NONE) instanceof Value.Missing missing) {
@@ -98,19 +106,15 @@ final class FigureCells {
         return isKnown;
     }
 
-    /** Returns whether formulas may use it. Only a quotient is surely a fraction; another total may be in percent already. */
-    private boolean writeNumber(Cell cell, double number) {
-        cell.setCellValue(number);
-        String figure = design.figures().getOrDefault(cell.getColumnIndex(), "").replaceAll("\\[[^]]*]|\"[^\"]*\"", "");
-        if (!showsPercent(cell)
-                || number == 0
-                || (figure.contains("/") && !figure.matches(".*(\\* *100|\\b100 *\\*)(?!\\d).*"))) {
+    /** Returns whether formulas may use it. A percent format stays only if it is known whether 0.8 means 0.8 % or 80 %. */
+    private boolean writeNumber(Cell cell, BigDecimal number) {
+        Optional<Percent> scale = scales.apply(design.figures().getOrDefault(cell.getColumnIndex(), ""));
+        boolean isPoints = showsPercent(cell) && scale.equals(Optional.of(Percent.POINTS));
+        cell.setCellValue(number.movePointLeft(isPoints ? 2 : 0).doubleValue());
+        if (!showsPercent(cell) || number.signum() == 0 || scale.isPresent()) {
             return true;
         }
         note(cell, Message.of("consolidated.percent"));
-        if (Math.abs(number) <= 1) {
-            return true;
-        }
         CellUtil.setCellStyleProperty(cell, CellPropertyType.DATA_FORMAT, (short) 0);
         return false;
     }

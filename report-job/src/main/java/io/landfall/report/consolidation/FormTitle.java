@@ -29,8 +29,17 @@ final class FormTitle {
             + PeriodText.word("форма|приложение|раздел|таблица|ОКУД|form|annex|section|table|no\\.") + ") ?\\S+|"
             + PeriodText.word("от|dated") + " \\d\\d?[. ]\\S+|(?<![\\d.,])20\\d\\d(?![.,]?\\d)");
 
-    private static final Pattern NUMBER_OR_PERSON =
-            Pattern.compile("[\\d@]|(?<![\\p{L}.])(?!М\\. ?П\\.|Ф\\. ?И\\.)\\p{Lu}\\. ?\\p{Lu}");
+    private static final Pattern NUMBER_OR_PERSON = Pattern.compile(
+            "[\\d@]|(?<![\\p{L}.])(?!М\\. ?П\\.|Ф\\. ?И\\.)\\p{Lu}\\. ?\\p{Lu}|\\p{Lu}\\p{Ll}+[ое]в(?:ич|на)(?!\\p{L})");
+    private static final String OFFICE = "(?iu:"
+            + PeriodText.word(
+                    "(?:директор|руководител|начальник|бухгалтер|исполнител|экономист|составил|проверил|утвер|соглас|подпис)\\p{L}*"
+                            + "|главный|генеральный|финансовый|гл|зам|дата|тел|телефон|ФИО|chief|head|general|financ(?:e|ial)|director|manager|accountant"
+                            + "|controller|treasurer|officer|c[ef]o|signed|signature|prepared|checked|approved|by|name|date")
+            + ")";
+    /** Where people sign: a word with a capital, unless it is an office, or begins a label such as "Depot manager". */
+    private static final Pattern NAME = Pattern.compile(
+            "(?<![\\p{L}-])(?!" + OFFICE + "|^\\h*\\p{L}+(?::| \\p{Ll}| " + OFFICE + "))\\p{Lu}[\\p{L}'’-]+ ?");
     /** A text may be cut behind a label, a line to sign on, the sender or the period. */
     private static final Pattern CUT = Pattern.compile(":|_++|\\p{Co}[»\")]?|$");
 
@@ -79,7 +88,14 @@ final class FormTitle {
 
     /** What remains of a cell below the table: who signs, but not the name. */
     String below(CellAddress at, String text) {
-        boolean signs = Sheets.row(form.texts(), at.getRow()).contains("__");
+        String row = Sheets.row(form.texts(), at.getRow());
+        String printed = printedBelow(at, text, row.contains("__"));
+        return row.matches("(?s)\\(.*|.*(__|" + OFFICE + ").*")
+                ? NAME.matcher(printed).replaceAll("").replace("()", "")
+                : printed;
+    }
+
+    private String printedBelow(CellAddress at, String text, boolean signs) {
         if (text.contains("__")) {
             return common(form.withoutSender(text.substring(0, text.lastIndexOf('_') + 1)));
         }

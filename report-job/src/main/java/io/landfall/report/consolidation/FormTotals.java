@@ -1,12 +1,14 @@
 package io.landfall.report.consolidation;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.figure.FormColumns;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.Value;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import java.util.Collection;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -21,21 +24,23 @@ import org.jspecify.annotations.Nullable;
 /** Some figures for each line of a form, of all senders and of each one. A figure is called by its formula. */
 final class FormTotals {
     private final List<String> formulas;
+    private final List<Figure> figures;
+    private final TotalRules rules;
     private final Map<String, List<Value>> ofAll = new LinkedHashMap<>();
     private final Map<String, Map<String, List<Value>>> bySender = new TreeMap<>();
 
     FormTotals(Collection<String> wanted, DatasetContract contract, List<DatasetContract> others, FigureSource source) {
         this.formulas =
                 wanted.stream().filter(formula -> !formula.isEmpty()).distinct().toList();
+        this.figures = formulas.stream()
+                .map(formula -> parse(formula, contract, others))
+                .toList();
+        this.rules = TotalRules.of(contract);
         if (formulas.isEmpty()) {
             return;
         }
         List<String> groups = List.of(FigureTable.SENDER, FigureTable.LINE);
-        FigureTable table = source.read(
-                formulas.stream()
-                        .map(formula -> parse(formula, contract, others))
-                        .toList(),
-                groups);
+        FigureTable table = source.read(figures, groups);
         table.by(List.of(FigureTable.LINE))
                 .forEach(line -> ofAll.put(line.keys().get(0), line.values()));
         table.by(groups)
@@ -70,6 +75,34 @@ final class FormTotals {
 
     boolean isEmpty(String formula) {
         return ofAll.keySet().stream().allMatch(line -> ofAll(line, formula).equals(Value.NONE));
+    }
+
+    /** Whether it reads its own dataset, and no balance or year to date. */
+    boolean isAdded(String formula) {
+        return !columns(formula).isEmpty()
+                && columns(formula).stream().map(rules::measure).noneMatch(rules::takesOneTime);
+    }
+
+    /** How it gives a percentage; empty unless its arithmetic or the contract shows that. */
+    Optional<Percent> scale(String formula) {
+        String arithmetic = formula.replaceAll("\\[[^]]*]|\"[^\"]*\"|\\s", "");
+        if (arithmetic.matches(".*(\\*100\\b|\\b100\\*).*")) {
+            return Optional.of(Percent.POINTS);
+        }
+        if (arithmetic.matches(".*/(\\D|100\\b).*")) {
+            return Optional.of(Percent.FRACTION);
+        }
+        return columns(formula).stream()
+                .map(column -> Optional.ofNullable(
+                        rules.contract().reading().percents().get(column)))
+                .reduce((one, other) -> one.equals(other) ? one : Optional.empty())
+                .orElse(Optional.empty());
+    }
+
+    private List<String> columns(String formula) {
+        return formula.isEmpty()
+                ? List.of()
+                : figures.get(formulas.indexOf(formula)).columns();
     }
 
     Value ofAll(String line, String formula) {

@@ -3,6 +3,7 @@ package io.landfall.report.consolidation;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.message.Message;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ final class PeriodText {
 
     private static final String NAME =
             "(?:январ|феврал|апрел|июн|июл|сентябр|октябр|ноябр|декабр)[ьяе]|(?:март|август)[ае]?|ма[йяе]"
-                    + "|янв|февр?|мар|апр|авг|сент?|окт|нояб?|дек|квартал[ае]?|кв|полугоди[ея]"
+                    + "|янв|февр?|мар|апр|авг|сент?|окт|нояб?|дек|квартал[ае]?|(?-i:[кК]в)(?!\\.? ?к?м(?:етр|(?!\\p{L})))|полугоди[ея]"
                     + "|jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?"
                     + "|(?:nov|dec)(?:ember)?|[qh][1-4]|quarter";
     private static final String PART = "(?:\\d++(?:-?[йе]|st|nd|rd|th)?|_++|"
@@ -27,7 +28,7 @@ final class PeriodText {
     private static final String PARTS = "«?" + PART + "(?:" + GAP + PART + "){0,15}+\\.?";
     private static final Pattern DATE = Pattern.compile("(?iu)(?<for>"
             + word("за(?: период)?(?: с)?|(?:по состоянию )?на|с|for(?: the)?(?: period)?(?: from)?|as (?:of|at)|from")
-            + "\\h+)?" + PARTS);
+            + "\\h+)?(?<period>" + PARTS + ")");
     private static final Pattern ONLY_DATE = Pattern.compile("(?iu)" + GAP + PARTS + GAP);
     private static final Pattern WITHIN_YEAR = Pattern.compile("(?iu)" + word(NAME)
             + "|\\d[./-]20\\d\\d|20\\d\\d-\\d\\d(?!\\d)|\\d\\.\\d\\d\\.\\d\\d|\\d (?:мес|month)|^(?:за|for) _");
@@ -41,16 +42,29 @@ final class PeriodText {
 
     /** Marks the first period in a text. The year in "Budget 2026" is one only for yearly forms, and the date of an order is none. */
     static String masked(String text, boolean isYearly) {
+        return find(text, isYearly)
+                .map(date -> text.substring(0, date.start())
+                        + (date.group("for") == null ? PERIOD : FOR_PERIOD)
+                        + text.substring(date.end()))
+                .orElse(text);
+    }
+
+    /** The words of the first period that is shorter than a year; may be empty. */
+    static String named(String text) {
+        return find(text, false).map(date -> date.group("period")).orElse("");
+    }
+
+    private static Optional<Matcher> find(String text, boolean isYearly) {
         Matcher date = DATE.matcher(text);
         while (date.find()) {
             String before = text.substring(0, date.start());
             boolean isPeriod = WITHIN_YEAR.matcher(date.group()).find()
                     || (isYearly && date.group().matches(".*20\\d\\d.*"));
             if (isPeriod && !before.matches("(?isu).*" + word("от|dated") + "\\h*")) {
-                return before + (date.group("for") == null ? PERIOD : FOR_PERIOD) + text.substring(date.end());
+                return Optional.of(date);
             }
         }
-        return text;
+        return Optional.empty();
     }
 
     static boolean isIn(String masked) {

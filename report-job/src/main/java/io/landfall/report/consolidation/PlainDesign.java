@@ -1,7 +1,9 @@
 package io.landfall.report.consolidation;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.poi.ss.usermodel.BorderStyle;
+import org.apache.poi.ss.usermodel.CellPropertyType;
 import org.apache.poi.ss.usermodel.CellStyle;
 import org.apache.poi.ss.usermodel.Font;
 import org.apache.poi.ss.usermodel.HorizontalAlignment;
@@ -40,7 +43,8 @@ final class PlainDesign {
                 .forEach(row -> texts.put(new CellAddress(texts.size(), 0), Sheets.row(title, row)));
         texts.putIfAbsent(CellAddress.A1, contract.title());
         int header = texts.size() + 1;
-        FixedForm form = TotalRules.of(contract).form().orElseThrow();
+        TotalRules rules = TotalRules.of(contract);
+        FixedForm form = rules.form().orElseThrow();
         texts.put(
                 new CellAddress(header, 0),
                 form.by().stream().map(contract::titleOf).collect(Collectors.joining(", ")));
@@ -48,13 +52,29 @@ final class PlainDesign {
         figures.forEach((name, formula) -> {
             columns.put(columns.size() + 1, formula);
             String head = contract.columns().get(contract.indexOf(name)).titleWithUnit();
-            texts.put(new CellAddress(header, columns.size()), PeriodText.forSeveral(head, form.months()));
+            texts.put(new CellAddress(header, columns.size()), head);
         });
         NavigableMap<Integer, String> rows = new TreeMap<>();
         lines.forEach(line -> rows.put(header + 1 + rows.size(), line));
         rows.forEach((row, line) -> texts.put(new CellAddress(row, 0), line));
         style(sheet, new CellRangeAddress(header, rows.lastKey(), 0, columns.size()));
+        short percent = sheet.getWorkbook().createDataFormat().getFormat("0.0%");
+        List<String> names = List.copyOf(figures.keySet());
+        rows.forEach((row, line) -> columns.keySet().stream()
+                .filter(column -> isFraction(rules, line, names.get(column - 1)))
+                .forEach(column -> CellUtil.setCellStyleProperty(
+                        sheet.getRow(row).getCell(column), CellPropertyType.DATA_FORMAT, percent)));
         return new Design(sheet, header, texts, rows, columns, false);
+    }
+
+    /** A column of amounts has fractions only in its lines of percentages. */
+    private static boolean isFraction(TotalRules rules, String line, String column) {
+        Measure.Summary summary = rules.measure(column).summary();
+        return rules.contract().reading().percents().get(column) == Percent.FRACTION
+                && (summary == Measure.Summary.NONE
+                        || summary == Measure.Summary.MEAN
+                        || rules.contract().titleOf(column).contains("%")
+                        || (rules.neverAdds(line) && line.contains("%")));
     }
 
     private static void style(Sheet sheet, CellRangeAddress table) {

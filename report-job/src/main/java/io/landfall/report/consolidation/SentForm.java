@@ -76,10 +76,8 @@ record SentForm(
      * Its layout; empty unless each line and each column with figures has exactly one place in it.
      *
      * @param figures formulas by the names of the columns
-     * @param isOfSeveralPeriods whether "this month" would be wrong in the header
      */
-    Optional<Design> design(
-            FormTitle title, List<String> lines, Map<String, String> figures, boolean isOfSeveralPeriods) {
+    Optional<Design> design(FormTitle title, List<String> lines, Map<String, String> figures) {
         FixedForm form = TotalRules.of(contract).form().orElseThrow();
         List<Integer> naming = form.by().stream().flatMap(this::fields).toList();
         NavigableMap<Integer, String> columns = new TreeMap<>();
@@ -98,7 +96,7 @@ record SentForm(
                 kept.put(at, text);
             } else if (at.getRow() < header() + table.lines().headerRows()
                     && at.getColumn() < table.fields().count()) {
-                kept.put(at, withoutSender(isOfSeveralPeriods ? forSeveral(at, text, form) : text));
+                kept.put(at, withoutSender(text));
             } else if (at.getRow() > rows.lastKey()) {
                 kept.put(at, isHidden(at) ? "" : title.below(at, text));
             } else if (isPrinted(at, text, rows, columns.firstKey()) && title.isShared(text)) {
@@ -117,20 +115,6 @@ record SentForm(
         return at.getColumn() < firstFigure
                 ? !isHidden(at) && !text.matches("(?s).*\\d{3}.*")
                 : text.matches("(?iu)[xх×]|\\D*(руб\\.?|%)");
-    }
-
-    /** A column that is added up may be headed by its month; that of another year is a comparison. */
-    private String forSeveral(CellAddress at, String header, FixedForm form) {
-        TotalRules rules = TotalRules.of(contract);
-        String general = PeriodText.forSeveral(header, form.months());
-        boolean isAdded =
-                contract.overview().sums().stream().flatMap(this::fields).anyMatch(field -> field == at.getColumn());
-        boolean isThisYear = !header.matches("(?s).*\\d{4}.*")
-                || rules.time()
-                        .map(table.titles()::get)
-                        .filter(day -> header.contains(day.substring(0, 4)))
-                        .isPresent();
-        return isAdded && isThisYear ? PeriodText.masked(general, false) : general;
     }
 
     private Stream<Integer> fields(String column) {

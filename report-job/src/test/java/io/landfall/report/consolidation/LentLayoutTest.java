@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.message.Message;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -37,8 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a report takes from a sender's file. All that is only the sender's has the digits 777 or the name Lee. */
 class LentLayoutTest {
-    private static final DatasetContract CONTRACT =
-            ContractReader.read("costs.odcs.yaml", """
+    private static final String YAML = """
             apiVersion: v3.1.0
             kind: DataContract
             id: costs
@@ -57,7 +58,9 @@ class LentLayoutTest {
               - {property: landfall.overview, value: {time: day, sums: [now], last: [so_far]}}
               - {property: landfall.fixedForm, value: {by: [item], unsummed: [Share]}}
               - {property: landfall.senders, value: [{name: North, column: depot, equalTo: North}]}
-            """.getBytes(StandardCharsets.UTF_8));
+            """;
+    private static final DatasetContract CONTRACT =
+            ContractReader.read("costs.odcs.yaml", YAML.getBytes(StandardCharsets.UTF_8));
     private static final Table TABLE = new Table(
             0,
             Syntax.ofText(Syntax.Kind.DELIMITED, ";"),
@@ -174,12 +177,63 @@ class LentLayoutTest {
         Design lent = design(sent(true, "North", FORM.replaceAll("=[^|\n]+", "1")), Optional.empty())
                 .orElseThrow();
         ConsolidatedBook book = new ConsolidatedBook(
-                new Design(lent.sheet(), lent.header(), lent.texts(), lent.lines(), lent.figures(), true), "en");
+                new Design(lent.sheet(), lent.header(), lent.texts(), lent.lines(), lent.figures(), true),
+                any -> Optional.empty(),
+                "en");
         book.add("All", Map.of(), (line, column) -> column.equals("1") ? Value.NONE : total(line, column), List.of());
 
         assertThat(TestSheets.lines(book.finish("Costs"), 0))
                 .contains("|30|–")
                 .anyMatch(note -> note.startsWith("C5") && note.contains("no values for this period"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Факт за март|% за март 2026 г.   ; 0  ; Факт за 1-й квартал 2026|% за 1-й квартал 2026 ; 0
+            Факт за март|Факт за март 2025   ; 01 ; Факт за 1-й квартал 2026|Факт за март 2025     ; 1
+            За месяц|Остаток на 1 марта      ; 0  ; За период|Остаток на 1 марта                   ; 1
+            Февраль|Март                     ; 01 ; Февраль|Март                                   ; 2
+            Площадь, кв. м|Сети 10 кВ        ; 01 ; Площадь, кв. м|Сети 10 кВ                      ; 0
+            """)
+    void aHeadGetsThePeriodOfItsFiguresOrANote(String heads, String added, String expected, int noted)
+            throws IOException {
+        Design design = design(sent(true, "North", FORM.replace("This month|Year to date", heads)), Optional.empty())
+                .orElseThrow();
+
+        assertThat(new Heads(QUARTER, 1, added::contains).fit(design)).hasSize(noted);
+        assertThat(PeriodText.filled(Sheets.row(design.texts(), 3), PeriodText.of(QUARTER), "ru"))
+                .isEqualTo("Item " + expected.replace('|', ' '));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Chief Accountant Ann Lee ____         ; Chief Accountant ____
+            Ann Lee|____                          ; |____
+            Главный бухгалтер ____ Ли Анна ____   ; Главный бухгалтер ____ ____
+            Кассир отдела|____|(Анна Ли)          ; Кассир отдела|____
+            """)
+    void dropsTheNameOfOneWhoSignsForSeveralSenders(String line, String expected) throws IOException {
+        String form = FORM.replace("Accountant ____ Lee|777", line);
+
+        assertThat(TestSheets.lines(report(sent(true, "North", form), Optional.of(sent(true, "South", form))), 0))
+                .endsWith(expected);
+    }
+
+    @Test
+    void aPlainTableShowsFractionsInPercent() throws IOException {
+        String yaml = YAML.replace(", last: [so_far]", "")
+                .replace(
+                        "so_far, logicalType: number",
+                        "so_far, logicalType: number, customProperties: [{property: landfall.percent, value: fraction}]");
+        Design design = PlainDesign.of(
+                ContractReader.read("costs.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8)),
+                new TreeMap<>(),
+                List.of("Fuel"),
+                new TreeMap<>(Map.of("now", "0", "so_far", "1")));
+        ConsolidatedBook book = new ConsolidatedBook(design, any -> Optional.of(Percent.FRACTION), "en");
+        book.add("All", design.texts(), (line, column) -> Value.of(new BigDecimal("1.25")), List.of());
+
+        assertThat(TestSheets.lines(book.finish("Costs"), 0)).endsWith("Fuel|1.25|125.0%");
     }
 
     @Test
@@ -230,14 +284,14 @@ class LentLayoutTest {
         return lender.design(
                 new FormTitle(lender, other),
                 List.of("Fuel", "Tyres", "All", "Share"),
-                Map.of("now", "0", "so_far", "1"),
-                true);
+                Map.of("now", "0", "so_far", "1"));
     }
 
     private byte[] report(SentForm lender, Optional<SentForm> other) throws IOException {
         Design design = design(lender, other).orElseThrow();
+        new Heads(QUARTER, 1, "0"::equals).fit(design);
         SheetTexts texts = new SheetTexts(design, CONTRACT, Optional.of(QUARTER), Optional.empty(), "en");
-        ConsolidatedBook book = new ConsolidatedBook(design, "en");
+        ConsolidatedBook book = new ConsolidatedBook(design, any -> Optional.empty(), "en");
         book.add("All", texts.ofAll(), this::total, List.of());
         book.add("=1+1/[x]", texts.of("=1+1/[x]"), this::total, List.of());
         return book.finish("Costs");

@@ -7,14 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.apache.poi.ss.usermodel.Cell;
+import org.apache.poi.ss.usermodel.CellPropertyType;
 import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.usermodel.Workbook;
+import org.apache.poi.ss.util.CellUtil;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 
-/** Sheets as lines of text: cells between bars, formulas with an equals sign. */
+/** Sheets as lines of text: cells between bars, formulas with an equals sign. "0.0%" is an empty cell of that format. */
 public final class TestSheets {
     private TestSheets() {}
 
@@ -29,6 +31,11 @@ public final class TestSheets {
                     cell.setCellFormula(text.substring(1));
                 } else if (text.matches("[1-9][\\d.]*")) {
                     cell.setCellValue(Double.parseDouble(text));
+                } else if (text.equals("0.0%")) {
+                    CellUtil.setCellStyleProperty(
+                            cell,
+                            CellPropertyType.DATA_FORMAT,
+                            workbook.createDataFormat().getFormat(text));
                 } else if (!text.isEmpty()) {
                     cell.setCellValue(text);
                 }
