@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 final class EvaluationBenchmark {
     private static final String PLAIN = "plain-runs";
     private static final String JUDGED = "judged-runs";
+    private static final String MARKED = "marked";
     private static final int CHANNELS = 300;
     private static final double MAX_RATIO = 1.5;
     private static final double MAX_MARKED_RATIO = 1.2;
@@ -59,7 +61,7 @@ final class EvaluationBenchmark {
         this.outbox = outbox;
     }
 
-    /** Writes both contracts. Their reports have six charts each. */
+    /** Writes the contracts. Their reports have six charts each. */
     static void contracts(Path datasets) throws IOException {
         String report = "{form: recording-summary, columns: {time: time%s}, options: {plots: '%s,c297,c298,c299'}}";
         String computed =
@@ -69,39 +71,42 @@ final class EvaluationBenchmark {
                 ReportData.contract(PLAIN, report.formatted("", "c0,c4,c10"), CHANNELS));
         String properties = report.formatted(", phase: phase", "f0,f3,f7") + "\n  - {property: landfall.limits, value: "
                 + LIMITS + "}";
-        Files.writeString(
-                datasets.resolve(JUDGED + ".odcs.yaml"),
-                ReportData.contract(JUDGED, properties, CHANNELS)
-                        + IntStream.range(0, FORMULAS.size())
-                                .mapToObj(i ->
-                                        computed.formatted("f" + i, "number", "formula", "'" + FORMULAS.get(i) + "'"))
-                                .collect(Collectors.joining())
-                        + computed.formatted("phase", "string", "phases", PHASES));
+        for (String dataset : List.of(JUDGED, MARKED)) {
+            Files.writeString(
+                    datasets.resolve(dataset + ".odcs.yaml"),
+                    ReportData.contract(dataset, properties, CHANNELS)
+                            + IntStream.range(0, FORMULAS.size())
+                                    .mapToObj(i -> computed.formatted(
+                                            "f" + i, "number", "formula", "'" + FORMULAS.get(i) + "'"))
+                                    .collect(Collectors.joining())
+                            + computed.formatted("phase", "string", "phases", PHASES));
+        }
     }
 
-    /** Both take turns at going first, since the services get faster with each run. */
+    /** All take turns at going first, since the services get faster with each run. */
     void measure(int runs, Terminal terminal) throws Exception {
+        dropToDocx(MARKED, runs + 1); // an upload is tried on a run
+        landfall.uploadForm(MARKED, ReportData.resource("marked.docx"));
         List<Times> plain = new ArrayList<>();
         List<Times> judged = new ArrayList<>();
+        List<Times> marked = new ArrayList<>();
+        List<Map.Entry<String, List<Times>>> turns =
+                new ArrayList<>(List.of(Map.entry(PLAIN, plain), Map.entry(JUDGED, judged), Map.entry(MARKED, marked)));
         for (int run = 0; run <= runs; run++) {
-            for (String dataset : run % 2 == 0 ? List.of(PLAIN, JUDGED) : List.of(JUDGED, PLAIN)) {
-                (dataset.equals(PLAIN) ? plain : judged).add(dropToDocx(dataset, run));
+            for (Map.Entry<String, List<Times>> turn : turns) {
+                turn.getValue().add(dropToDocx(turn.getKey(), run));
             }
+            Collections.rotate(turns, 1);
         }
         Spread without = say(terminal, "300 channels, plain: ", plain);
         double ratio = say(terminal, "300 channels, judged:", judged).times(without);
         terminal.say(String.format(Locale.ROOT, "judged ÷ plain: %.2f ×; %s", ratio, limit(ratio, MAX_RATIO)));
         previews(runs, terminal);
-        marked(judged, terminal);
+        compareForms(marked, judged, terminal);
     }
 
-    /** Further judged runs in an uploaded form, which has six charts like the standard one. */
-    private void marked(List<Times> standard, Terminal terminal) throws Exception {
-        landfall.uploadForm(JUDGED, ReportData.resource("marked.docx"));
-        List<Times> marked = new ArrayList<>();
-        for (int run = standard.size(); run < 2 * standard.size(); run++) {
-            marked.add(dropToDocx(JUDGED, run));
-        }
+    /** The uploaded form has six charts, like the standard one. */
+    private static void compareForms(List<Times> marked, List<Times> standard, Terminal terminal) {
         double ratio = afterSeal(marked).times(afterSeal(standard));
         terminal.say("seal → DOCX: form with marks " + afterSeal(marked).seconds() + ", standard "
                 + afterSeal(standard).seconds());
