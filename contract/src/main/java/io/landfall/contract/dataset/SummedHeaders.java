@@ -60,7 +60,7 @@ public final class SummedHeaders {
     }
 
     /** Whether it names a stock or a balance, which adds up within one date. */
-    static boolean isStock(String header) {
+    public static boolean isStock(String header) {
         String words = spaced(header);
         return STOCK.matcher(words).find()
                 && !isNeverSummed(STOCK.matcher(words).replaceAll(""));

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Measures what {@code combine} makes of generated folders. The system properties {@code generated.seed} and
@@ -23,6 +25,13 @@ class GeneratedFoldersTest {
     @Test
     void combinesASampleRight() throws IOException {
         assertGoals(measure(1, 15));
+    }
+
+    /** A stock whose header changes to an unknown word; an unknown amount beside a tax, with and without a quantity. */
+    @ParameterizedTest
+    @ValueSource(longs = {1_100_046, 1_100_192, 1_100_215})
+    void keepsTheTotalWhenColumnsDrift(long seed) throws IOException {
+        assertGoals(measure(seed, 1));
     }
 
     @Test
