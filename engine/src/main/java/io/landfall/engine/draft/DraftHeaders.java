@@ -77,7 +77,9 @@ final class DraftHeaders {
             files.stream()
                     .flatMap(file -> file.tables().stream()
                             .map(table -> new HeaderHistory.File(
-                                    file.name(), file.dateOfPath(), withSums(table, questions.stated()))))
+                                    file.name(),
+                                    file.exactDate(true).or(file::dateOfPath),
+                                    withSums(table, questions.stated()))))
                     .forEach(heads::add);
             heads.forEach(head ->
                     head.fields().stream().filter(Field::isSummed).forEach(field -> summed.add(field.header())));
@@ -351,7 +353,10 @@ final class DraftHeaders {
         Map<String, Integer> counts = Objects.requireNonNull(headers.get(key));
         column.header = Collections.max(
                 counts.keySet(),
-                Comparator.<String, Boolean>comparing(summed::contains).thenComparing(counts::get));
+                Comparator.<String, Boolean>comparing(summed::contains)
+                        .thenComparing(header -> summed.contains(header)
+                                && (SummedHeaders.isSummed(header) || SummedHeaders.isStock(header)))
+                        .thenComparing(counts::get));
         counts.keySet().stream()
                 .map(HeaderKey::tidy)
                 .filter(header -> !header.isEmpty() && !header.equals(HeaderKey.tidy(column.header)))

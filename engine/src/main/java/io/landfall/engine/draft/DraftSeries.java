@@ -144,7 +144,10 @@ final class DraftSeries {
         List<SeriesCandidate> all = new ArrayList<>(kinds(senders, mayBeSnapshots));
         if (senders.edits().isEmpty() && pairs.stream().anyMatch(pair -> pair.sameness() < SeriesSign.CLEAR)) {
             DraftSenders.ofPaths(files).ifPresent(named -> all.addAll(kinds(named, mayBeSnapshots)));
-            DraftSenders.ofEachFile(files).ifPresent(each -> all.add(candidate(Kind.ADDITIONS, false, each)));
+            // An export and its sure successor have one sender, whatever the names of other files are.
+            DraftSenders.ofEachFile(files)
+                    .filter(any -> pairs.stream().noneMatch(FilePair::goesOn))
+                    .ifPresent(each -> all.add(candidate(Kind.ADDITIONS, false, each)));
         }
         return all;
     }
@@ -201,7 +204,7 @@ final class DraftSeries {
             case ADDITIONS -> place.filter(any -> !hasTime).orElse(DateSource.MODIFIED);
             case SNAPSHOTS -> dateOfSnapshots().or(this::placeOfOnlyDate).orElse(DateSource.MODIFIED);
             case CUMULATIVE, OVERLAPPING ->
-                place.filter(any -> !hasTime || !pairs.stream().allMatch(FilePair::endsLater))
+                place.filter(any -> !hasTime || !pairs.stream().allMatch(pair -> pair.endsLater() || pair.isCopy()))
                         .orElse(hasTime ? DateSource.ROWS : DateSource.MODIFIED);
         };
         boolean datesRows = kind == Kind.SNAPSHOTS

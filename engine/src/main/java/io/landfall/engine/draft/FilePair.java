@@ -3,6 +3,7 @@ package io.landfall.engine.draft;
 import io.landfall.engine.history.Revision;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -172,6 +173,11 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
                         .orElseThrow()
                         .last()
                         .isAfter(earlier.span().get().last());
+    }
+
+    /** Whether both have the same rows, so that their order does not matter. */
+    boolean isCopy() {
+        return earlier.isWhole() && later.isWhole() && Arrays.equals(earlier.hashes(), later.hashes());
     }
 
     boolean beginsTogether() {

@@ -14,12 +14,10 @@ import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -98,36 +96,11 @@ final class SummedColumns {
         return TableDraft.edited(yaml, List.of(Edit.of("", Attribute.SUMS, sums)));
     }
 
-    /** Adds the sums that today's headers don't name. */
-    String completed(String yaml) {
-        return withRenamed(withUnnamed(yaml));
-    }
-
-    /** A column that was added up under one of its headers is so under all, unless the newest one forbids it. */
-    private String withRenamed(String yaml) {
-        List<ColumnDraft> renamed = numbers.stream()
-                .filter(column -> !column.aliases().isEmpty() && isFigure(column) && !isBalance(column))
-                .toList();
-        if (renamed.isEmpty()) {
-            return yaml;
-        }
-        DatasetContract contract = ContractDraft.read(yaml);
-        boolean isSnapshots = TotalRules.of(contract).isSnapshots();
-        Predicate<String> isSummed =
-                header -> SummedHeaders.isSummed(header) || (isSnapshots && SummedHeaders.isStock(header));
-        Set<String> sums = new LinkedHashSet<>(contract.overview().sums());
-        boolean hasMore = sums.addAll(renamed.stream()
-                .filter(column -> column.aliases().stream().anyMatch(isSummed))
-                .map(ColumnDraft::name)
-                .toList());
-        return hasMore ? withSums(yaml, List.copyOf(sums)) : yaml;
-    }
-
     /**
      * Gives a total to a table of dated rows in which no header names one: the numbers with a currency or an additive unit, or else
      * the only ones that vary as amounts do. Beside quantities and taxes, it adds the only decimals that are new from row to row.
      */
-    private String withUnnamed(String yaml) {
+    String completed(String yaml) {
         List<String> named = DraftTotals.sums(numbers).stream()
                 .filter(name -> !balances.contains(name))
                 .toList();
@@ -180,19 +153,14 @@ final class SummedColumns {
                 && profile.lengths.length() > MIN_CODE_WIDTH;
         return !column.header().isEmpty()
                 && column.unpivot().isEmpty()
-                && isFigure(column)
+                && !Set.of(Values.KEY, Values.PERCENTS, Values.FRACTIONS).contains(column.values())
+                && !SummedHeaders.isNeverSummed(header)
+                && !SummedHeaders.isCode(column.header())
                 && Stream.of(Meaning.LEVEL, Meaning.RUNNING, Meaning.STANDING, Meaning.MEASURED, Meaning.COORDINATE)
                         .noneMatch(meaning -> Vocabulary.occursIn(meaning, header))
                 && (isAdditive(column.unit()) || !(hasOneWidth || DraftChannels.isPhysical(profile)))
                 && !isBalance(column)
                 && !onlyRises(column.name());
-    }
-
-    /** Whether neither its header nor its values make it a code, a price or a ratio. */
-    private static boolean isFigure(ColumnDraft column) {
-        return !Set.of(Values.KEY, Values.PERCENTS, Values.FRACTIONS).contains(column.values())
-                && !SummedHeaders.isNeverSummed(column.header() + " " + column.unit())
-                && !SummedHeaders.isCode(column.header());
     }
 
     /** Prices come again, within a file or in the next one. */

@@ -27,10 +27,17 @@ class GeneratedFoldersTest {
         assertGoals(measure(1, 15));
     }
 
-    /** A stock whose header changes to an unknown word; an unknown amount beside a tax, with and without a quantity. */
     @ParameterizedTest
-    @ValueSource(longs = {1_100_046, 1_100_192, 1_100_215})
-    void keepsTheTotalWhenColumnsDrift(long seed) throws IOException {
+    @ValueSource(
+            longs = {
+                1_100_046, // the header of a stock changes to an unknown word
+                1_100_192, // an unknown amount beside a quantity and a tax
+                1_100_215, // the same without a quantity
+                1_300_079, // only titles show that one header follows the other
+                1_300_244, // cumulative files, of which a copy and the latest have odd names
+                1_300_356 // a tax takes the place of a renamed amount
+            })
+    void combinesRareMixturesOfHabitsRight(long seed) throws IOException {
         assertGoals(measure(seed, 1));
     }
 

@@ -18,6 +18,8 @@ public enum Likeness {
     // The values in neighbouring files.
     /** Half of the distinctive values of one are among those of the other, and more than one. */
     SAME_VALUES(11),
+    /** Several amounts recur with all their digits, as in exports that overlap. The size of a few amounts says less. */
+    RECURRING_AMOUNTS(4),
     /** Times, numbers of the same size, or one and the same text. */
     LIKE_VALUES(3),
     /** Of one only the kind is known, and the other has distinctive values of that kind. */

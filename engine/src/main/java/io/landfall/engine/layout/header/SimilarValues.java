@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Compares sample values of two columns. Small counts and yes or no are in so many columns that they say nothing. */
@@ -18,6 +19,9 @@ final class SimilarValues {
     private static final int MIN_DIGITS = 3;
     private static final double MAX_LIKE_RATIO = 3;
     private static final double MIN_OTHER_RATIO = 20;
+
+    /** Round amounts and prices such as 9.99 recur by chance. */
+    private static final Pattern CENTS = Pattern.compile("[.,]\\d[1-46-8]$");
 
     private final CellKind kind;
 
@@ -79,6 +83,13 @@ final class SimilarValues {
                 .collect(Collectors.toSet());
     }
 
+    private long sharedAmounts(SimilarValues other) {
+        return distinctive.stream()
+                .filter(other.distinctive::contains)
+                .filter(CENTS.asPredicate())
+                .count();
+    }
+
     Likeness likeness(SimilarValues other) {
         long shared = distinctive.stream().filter(other.distinctive::contains).count();
         int half = (Math.min(distinctive.size(), other.distinctive.size()) + 1) / 2;
@@ -93,6 +104,9 @@ final class SimilarValues {
             return Likeness.OTHER_KIND;
         }
         boolean areNumbers = kind == CellKind.NUMBER && other.kind == CellKind.NUMBER;
+        if (areNumbers && sharedAmounts(other) >= Math.max(2, half / 5)) {
+            return Likeness.RECURRING_AMOUNTS;
+        }
         double ratio = Math.max(size / other.size, other.size / size);
         if (areNumbers && ratio > MIN_OTHER_RATIO) {
             return Likeness.OTHER_SIZE;
