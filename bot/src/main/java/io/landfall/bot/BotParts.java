@@ -168,7 +168,8 @@ final class BotParts {
         this.sendReceipts = new SendReceipts(database, datasets, receipts, toSenders, workbooks, clock);
         this.reminders = new Reminders(database, datasets, totals, toSenders, clock);
         this.periodReports = new PeriodReports(database, datasets, histories, hdfs, events, files, clock);
-        this.watchDatasets = new WatchDatasets(database, datasets, hdfs, totals, changes::touch, events, files, clock);
+        this.watchDatasets =
+                new WatchDatasets(database, datasets, persons, hdfs, totals, changes::touch, events, files, clock);
 
         this.figures = new FileFigures(database, datasets, fileTotals, receipts, clock);
         this.heldNotices = new HeldNotices(database, datasets, histories, chats, messages, pending, clock);

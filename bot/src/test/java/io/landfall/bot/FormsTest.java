@@ -2,6 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.database.Transaction;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.person.Persons;
 import io.landfall.chat.Browser;
@@ -14,8 +15,10 @@ import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
+import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.form.FormMistakes;
 import io.landfall.contract.message.Message;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +66,10 @@ class FormsTest {
     }
 
     private void save(int number, FormVersion.Step step) {
+        save(number, step, "web");
+    }
+
+    private void save(int number, FormVersion.Step step, String author) {
         FormSchedule schedule = new FormSchedule(
                 new ReportPeriod(ReportPeriod.Kind.YEAR, Optional.empty(), Optional.empty()),
                 "0 1 2 * *",
@@ -81,7 +89,7 @@ class FormsTest {
                         false,
                         schedule,
                         "c" + number,
-                        "web",
+                        author,
                         offices.lone.clock.instant()));
     }
 
@@ -207,6 +215,26 @@ class FormsTest {
 
         save(2, FormVersion.Step.REMOVED);
         assertThat(requestsAfter(Duration.ofDays(40))).hasSize(1);
+    }
+
+    @Test
+    void aFormLosesTheRightsThatItsAuthorLoses() throws Exception {
+        Persons persons = new Persons(Set.of(), offices.lone.clock);
+        save(2, FormVersion.Step.UPLOADED, "web:71");
+        save(3, FormVersion.Step.SCHEDULED);
+
+        assertThat(readableAfter(change -> persons.letIn(change, new Person(71, "", Role.SENDER, List.of("plan")))))
+                .contains(List.of("plan"));
+        assertThat(readableAfter(change -> persons.remove(change, 71))).contains(List.of());
+        assertThat(readableAfter(change -> persons.letIn(change, new Person(71, "", Role.SENDER, List.of()))))
+                .isEmpty();
+    }
+
+    private Optional<List<String>> readableAfter(Consumer<Transaction> change) throws Exception {
+        offices.lone.database.change(change);
+        offices.look();
+        FormStore store = new FormStore(WebHdfsFiles.at(offices.hdfs.address(), URI.create("/landfall")));
+        return store.readableBy(store.inForce(Offices.DATASET, "mine").orElseThrow());
     }
 
     private List<StageEvent> requestsAfter(Duration time) throws InterruptedException {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.SparkSession;
 
@@ -42,10 +43,12 @@ record MarksTrial(
         Parameters known = new Parameters(parameters);
         MarkParser parser = new MarkParser(
                 contract,
-                OpenForm.readBy(version, new ContractStore(hdfs)),
+                OpenForm.among(version.sees(), new ContractStore(hdfs)),
                 name -> files.withRows().isEmpty() || known.has(name) || known.has(FormulaNames.withoutUnit(name)));
         try (OpenForm open = OpenForm.withMarks(archive, version, installed, parser)) {
-            return mistakes(open, files, parameters);
+            return Stream.concat(
+                            mistakes(open, files, parameters).stream(), UploadedTemplates.unfilled(archive).stream())
+                    .toList();
         }
     }
 

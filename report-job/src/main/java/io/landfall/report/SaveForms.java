@@ -301,7 +301,7 @@ final class SaveForms implements FormCommands {
         try (time) {
             FormFolder form = open.read();
             return new FormTrial(spark.session(), form, contract, OpenForm.binding(form, contract), "en")
-                    .run(rows, OpenForm.readBy(version, new ContractStore(new HadoopFiles(files(), root))));
+                    .run(rows, OpenForm.among(version.sees(), new ContractStore(new HadoopFiles(files(), root))));
         } catch (InvalidFormException | ReportRefusedException e) {
             return new Findings(List.of(String.valueOf(e.getMessage())), List.of(), List.of(), false);
         } catch (Exception e) { // Spark also throws undeclared checked exceptions

@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.apache.poi.ooxml.util.DocumentHelper;
 import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
@@ -25,6 +28,7 @@ import org.xml.sax.SAXException;
 /** Refuses templates that would make LibreOffice read other files or addresses. */
 final class UploadedTemplates {
     private static final long MAX_UNPACKED_BYTES = 50 << 20;
+    private static final Pattern MARK = Pattern.compile("\\{\\{[^{}\\v]{0,120}}{0,2}");
     private static final Pattern LINKING_FIELD =
             Pattern.compile("(?i)\\b(INCLUDETEXT|INCLUDEPICTURE|DDE|DDEAUTO|WEBSERVICE)\\b");
 
@@ -76,6 +80,31 @@ final class UploadedTemplates {
         }
     }
 
+    /** The marks of a checked template that no filler reaches. A chart's copies of cells are none. */
+    static List<Message> unfilled(FormArchive alone) throws IOException {
+        String name = alone.names().get(0);
+        byte[] template = alone.file(name).orElseThrow();
+        List<String> marks = new ArrayList<>();
+        try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(template))) {
+            for (ZipEntry part = parts.getNextEntry(); part != null; part = parts.getNextEntry()) {
+                if (part.getName().matches("\\w+/(drawings|charts|diagrams|comments).*\\.xml")) {
+                    NodeList runs = DocumentHelper.readDocument(new ByteArrayInputStream(parts.readAllBytes()))
+                            .getElementsByTagNameNS("*", "t");
+                    String text = IntStream.range(0, runs.getLength())
+                            .mapToObj(i -> runs.item(i).getTextContent())
+                            .collect(Collectors.joining());
+                    MARK.matcher(text).results().forEach(mark -> marks.add(mark.group()));
+                }
+            }
+        } catch (SAXException e) {
+            throw new FormRefusedException(Message.of("builder.unreadable").with("file", name), e);
+        }
+        return marks.stream()
+                .distinct()
+                .map(mark -> Message.of("own-form.unfilled").with("mark", mark))
+                .toList();
+    }
+
     /** POI unpacks all parts into memory. */
     private static void limitSize(byte[] template) throws IOException {
         long left = MAX_UNPACKED_BYTES;
@@ -90,7 +119,7 @@ final class UploadedTemplates {
     }
 
     private static Optional<Element> xml(PackagePart part) throws IOException, SAXException {
-        if (!part.getContentType().matches(".*(wordprocessingml|spreadsheetml).*\\+xml")) {
+        if (!part.getContentType().matches(".*(wordprocessingml|spreadsheetml|drawing).*\\+xml")) {
             return Optional.empty();
         }
         try (InputStream in = part.getInputStream()) {

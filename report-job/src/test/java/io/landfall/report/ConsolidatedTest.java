@@ -9,7 +9,11 @@ import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormRefusedException;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.internal.figure.FormColumns;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
@@ -149,13 +153,26 @@ class ConsolidatedTest {
                 .anyMatch(note -> note.startsWith("E4: the total may be a fraction"));
     }
 
+    @Test
+    void namesEachAmberFileOnce() throws IOException {
+        Doubt doubt = new Doubt(Doubt.Topic.REPEATS, "", Message.NONE, List.of(), false, List.of());
+        for (String sender : List.of("North", "South")) {
+            Version sent = send(FileFormat.XLSX, sender, "2026-01", "'Tea', 10, 10");
+            history.commit(sent.with(sent.decision().doubting(Optional.of(doubt))), RowSet.NONE);
+        }
+
+        assertThat(String.join(" ", TestSheets.lines(report("consolidated"), 0)))
+                .containsOnlyOnce("North2026-01")
+                .containsOnlyOnce("South2026-01");
+    }
+
     private void store(FileFormat format) throws IOException {
         send(format, "North", "2026-01", "'Tea', 10, 10", "'Rice', 40, 40", "'All', 50, 50", "'Share', 20, 20");
         send(format, "North", "2026-03", "'Tea', 20, 40", "'Rice', 30, 60", "'All', 50, 100", "'Share', 40, 40");
         send(format, "South", "2026-03", "'Tea', 30, 30", "'Rice', 70, 70", "'All', 100, 100", "'Share', 30, 30");
     }
 
-    private void send(FileFormat format, String sender, String month, String... rows) throws IOException {
+    private Version send(FileFormat format, String sender, String month, String... rows) throws IOException {
         // South has pasted values over the formulas.
         String text = (sender.equals("South") ? FORM.replaceAll("=[^|\n]+", "2") : FORM)
                 .formatted(sender, YearMonth.parse(month).getMonth());
@@ -173,7 +190,7 @@ class ConsolidatedTest {
         history.amend(entry -> entry.content(Optional.of(raw), DigestUtils.sha256Hex(file))
                 .version(file.length, Instant.EPOCH)
                 .layout(Optional.of(new TableLayout(format, "UTF-8", List.of(table), Map.of()))));
-        history.accept(sender + month, 1, sender, month + "-31T12:00", rows);
+        return history.accept(sender + month, 1, sender, month + "-31T12:00", rows);
     }
 
     private static FormArchive workbook(String lines) throws IOException {

@@ -10,6 +10,7 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.internal.form.AuthorRights;
 import io.landfall.contract.internal.form.FormMistakes;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.RunVerdict;
@@ -19,6 +20,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
+import io.landfall.report.consolidation.TestSheets;
 import io.landfall.report.job.ReportOutcome;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.ledger.HadoopFiles;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.apache.poi.xssf.usermodel.XSSFClientAnchor;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
@@ -112,7 +115,15 @@ class OwnFormsTest {
                 "{property: landfall.limits, value: [{column: p, atMost: 30, phase: idle}, {column: p, atMost: 80}]}");
         return runs.seal(
                 "a.csv",
-                Map.of("plan.date", "2026-02-03", "plan.serial", "0042", "plan.note", "{{report.title}} '"),
+                Map.of(
+                        "plan.ohms",
+                        "4.10",
+                        "plan.date",
+                        "2026-02-03",
+                        "plan.serial",
+                        "0042",
+                        "plan.note",
+                        "{{report.title}} '"),
                 """
                 SELECT t::BIGINT AS t, mode, speed::DOUBLE AS speed, p::DOUBLE AS p
                 FROM (VALUES (0, 'idle', 5, 20), (1, 'idle', 7, 22.5), (2, 'load', 30, 82.5), (3, 'load', 20, 60)) r(t, mode, speed, p)""",
@@ -198,6 +209,8 @@ class OwnFormsTest {
             sheet.createRow(1).createCell(0).setCellValue("{{каждый отправитель}}");
             sheet.getRow(1).createCell(1).setCellValue("{{СУММ([amount]) / 1000}}");
             sheet.createRow(2).createCell(1).setCellFormula("SUM(B2:B2)");
+            sheet.createRow(999).createCell(0);
+            book.setPrintArea(0, "A1:B3");
             book.write(bytes);
         }
         upload("sales", new FormArchive(Map.of("template.xlsx", bytes.toByteArray())), "sales");
@@ -213,7 +226,73 @@ class OwnFormsTest {
 
         assertThat(made.report().title()).isEqualTo("{{a.b}}, февраль 2026");
         assertThat(DocumentTexts.xlsx(DocumentTexts.of(outbox, made, "xlsx"), "A"))
-                .startsWith("Продажи, февраль 2026: 2\u00a0000,10", "North|1.1001", "South|0.9", "2.0001");
+                .startsWith("Продажи, февраль 2026: 2\u00a0000,10", "North|1.1001", "South|0.90", "2.0001");
+
+        ReportOutcome.Ready all =
+                (ReportOutcome.Ready) sales.job().run(new ReportScope.PeriodReport("sales", Extent.ALL, "all"));
+        try (XSSFWorkbook filled = new XSSFWorkbook(Files.newInputStream(DocumentTexts.of(folder, all, "xlsx")))) {
+            assertThat(filled.getSheetAt(0).getRow(2).getCell(0).toString())
+                    .isEqualTo("Нет файла за март 2026: South.");
+            assertThat(filled.getPrintArea(1)).startsWith("A!");
+            assertThat(filled.getSheet("A").getFitToPage()).isTrue();
+            assertThat(filled.getSheet("A").getLastRowNum()).isLessThan(10);
+        }
+    }
+
+    @Test
+    void fillsFootnotesAndWarnsAboveTheForm() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        run(runs);
+        runs.claim("b.csv");
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (XWPFDocument form = new XWPFDocument()) {
+            form.createStyles();
+            form.createParagraph().createRun().setText("Signed");
+            form.createFootnote().createParagraph().createRun().setText("Pump {{[serial]}}");
+            form.write(bytes);
+        }
+        upload("rig", new FormArchive(Map.of("template.docx", bytes.toByteArray())), "rig");
+
+        Path report = runs.report(new ReportScope.PeriodReport("rig", Extent.ALL, "all", Optional.of("mine")));
+
+        assertThat(DocumentTexts.docx(report))
+                .endsWith("Signed")
+                .anyMatch(line -> line.endsWith("lacks their verdicts: b.csv."));
+        try (XWPFDocument filled = new XWPFDocument(Files.newInputStream(report))) {
+            assertThat(filled.getFootnotes().get(0).getParagraphs().get(0).getText())
+                    .endsWith("Pump 0042");
+        }
+    }
+
+    @Test
+    void cellsShowTheDigitsOfThePageAndAddUpUnrounded() throws IOException {
+        FileRef file = run(new TestRuns(folder));
+        byte[] form = TestSheets.xlsx("{{MAX([Pressure]) / 7}}|{{[ohms]}}|{{[serial]}}|=ROUND(SUM(A1:B1),4)");
+        upload("rig", new FormArchive(Map.of("template.xlsx", form)), "rig");
+
+        ReportOutcome.Ready made = (ReportOutcome.Ready) new TestWarehouse(folder.resolve("hdfs"))
+                .job(TestSpark.SPARK, folder, folder)
+                .run(new ReportScope.FileReport(file));
+
+        assertThat(TestSheets.lines(Files.readAllBytes(DocumentTexts.of(folder, made, "xlsx")), 0))
+                .containsExactly("11.79|4.10|0042|15.8857=ROUND(SUM(A1:B1),4)");
+    }
+
+    @Test
+    void aMarkInAShapeIsAMistake() throws IOException {
+        new OfficeSales(folder);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (XSSFWorkbook book = new XSSFWorkbook()) {
+            book.createSheet()
+                    .createDrawingPatriarch()
+                    .createTextbox(new XSSFClientAnchor())
+                    .setText("For {{period}}");
+            book.write(bytes);
+        }
+
+        assertThatThrownBy(
+                        () -> upload("sales", new FormArchive(Map.of("template.xlsx", bytes.toByteArray())), "sales"))
+                .hasMessageContaining("1 mistake. Shape, chart or comment: {{period}}");
     }
 
     @Test
@@ -245,6 +324,14 @@ class OwnFormsTest {
 
         assertThat(forms.reportOf("sales").flatMap(FormVersion::sees)).contains(List.of("sales", "rig"));
         assertThat(sales.report(new ReportScope.PeriodReport("sales", Extent.ALL, "all")))
-                .startsWith("Peak 82.5");
+                .contains("Peak 82.5");
+
+        store(AuthorRights.PATH, Json.bytes(new AuthorRights(Map.of("web", List.of("sales")))));
+        assertThat(sales.warehouse()
+                        .job(TestSpark.SPARK, folder, folder.resolve("outbox"))
+                        .run(new ReportScope.PeriodReport("sales", Extent.ALL, "revoked")))
+                .isInstanceOf(ReportOutcome.Refused.class)
+                .asString()
+                .contains("MAX([Rig]![Pressure])");
     }
 }

@@ -6,6 +6,7 @@ import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.bot.person.Persons;
 import io.landfall.bot.totals.KeptTotals;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +41,8 @@ public final class WatchDatasets {
     private final Moments moments = new Moments();
     private final AutomaticReports reports;
     private final MissingFiles missing;
-    private final CopyExcuses excuses;
+    private final CopyForReports copies;
+    private final Persons persons;
     private final Clock clock;
     private int set;
     private List<DatasetContract> contracts = List.of();
@@ -48,6 +51,7 @@ public final class WatchDatasets {
     public WatchDatasets(
             Database database,
             Datasets known,
+            Persons persons,
             WebHdfsFiles hdfs,
             KeptTotals totals,
             Runnable onChange,
@@ -62,7 +66,8 @@ public final class WatchDatasets {
         this.senders = new NewSenders(events, moments);
         this.reports = new AutomaticReports(events, files, moments);
         this.missing = new MissingFiles(events, files, totals, reports, moments);
-        this.excuses = new CopyExcuses(hdfs.hdfs());
+        this.persons = persons;
+        this.copies = new CopyForReports(hdfs.hdfs());
         this.clock = clock;
     }
 
@@ -79,7 +84,7 @@ public final class WatchDatasets {
                     NewSenders.followRenames(transaction, contract);
                     missing.look(transaction, contract, now);
                     reports.changed(transaction, contract, now);
-                    excuses.update(transaction, contract.dataset());
+                    copies.excuses(transaction, contract.dataset());
                 });
             } catch (RuntimeException e) {
                 if (e instanceof DatabaseException failure && !failure.isRefusal()) {
@@ -90,12 +95,17 @@ public final class WatchDatasets {
         }
         List<String> datasets = contracts.stream().map(DatasetContract::dataset).toList();
         database.change(transaction -> missing.forgetOthers(transaction, datasets, clock.instant()));
-        requestSavedReports(datasets);
+        followSavedForms(datasets);
         return PAUSE;
     }
 
-    private void requestSavedReports(List<String> datasets) {
+    private void followSavedForms(List<String> datasets) {
         try {
+            copies.rights(
+                    forms.log(),
+                    Stream.concat(
+                            persons.bySettings().stream(),
+                            database.inTransaction(transaction -> persons.letIn(transaction)).stream()));
             forms.newest().stream()
                     .filter(form ->
                             form.exists() && !form.schedule().cron().isEmpty() && datasets.contains(form.dataset()))

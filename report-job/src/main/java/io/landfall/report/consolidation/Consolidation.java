@@ -14,7 +14,6 @@ import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.query.FormQueries;
 import io.landfall.report.query.ReportSource;
-import io.landfall.report.query.ResultTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -193,13 +192,12 @@ public final class Consolidation {
     }
 
     private List<String> remarks() {
-        ResultTable omitted = queries.result("omitted_rows");
+        queries.warnOfFiles();
         return Stream.of(
-                        queries.result("warnings").rows().stream(),
-                        queries.result("excused").rows().stream(),
-                        omitted.rows().stream()
-                                .filter(row -> !row.getString(0).equals("waiting"))) // the warnings list these
-                .flatMap(rows -> rows.map(row -> row.getString(row.size() - 1)))
+                        queries.warnings().stream(),
+                        queries.result("excused").rows().stream().map(row -> row.getString(1)),
+                        queries.remarks().stream().map(this::in))
+                .flatMap(remarks -> remarks)
                 .distinct()
                 .toList();
     }

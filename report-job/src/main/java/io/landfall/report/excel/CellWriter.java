@@ -1,5 +1,6 @@
 package io.landfall.report.excel;
 
+import io.landfall.contract.internal.formula.Value;
 import io.landfall.report.document.Cell;
 import io.landfall.report.query.Scope;
 import io.landfall.report.template.Formats;
@@ -47,7 +48,15 @@ final class CellWriter {
         String only = pieces.size() == 1 ? pieces.get(0).text().strip() : "";
         List<Placeholder> places = Placeholder.in(only);
         if (places.size() == 1 && places.get(0).end() - places.get(0).start() == only.length()) {
-            write(cell, formats.unrounded(places.get(0), pieces.get(0).scope()));
+            Cell value = formats.unrounded(places.get(0), pieces.get(0).scope());
+            write(cell, value);
+            // A mark in people's words has no pattern, and "General" would print a mean as 415.082333333.
+            if (places.get(0).query().startsWith(Placeholder.OF_MARKS)
+                    && value instanceof Cell.Figure figure
+                    && figure.value().scale() > 0) {
+                int digits = Math.min(new Value.Number(figure.value()).shown().scale(), MAX_DIGITS);
+                format(cell, digits > 0 ? "0." + "0".repeat(digits) : "0");
+            }
         } else {
             text(cell, joined(pieces));
         }

@@ -19,12 +19,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apache.poi.ss.usermodel.CellPropertyType;
 import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.util.CellAddress;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellReference;
+import org.apache.poi.ss.util.CellUtil;
 import org.apache.poi.xssf.usermodel.XSSFCell;
 import org.apache.poi.xssf.usermodel.XSSFName;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
@@ -33,6 +35,7 @@ import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 /** Makes a workbook from a template and the results of a form's queries. */
 public final class ExcelReport {
     private static final int UNITS_A_CHARACTER = 256;
+    private static final int WARNING_CHARACTERS = 70;
 
     private final Path path;
     private final Calculation calculation;
@@ -56,6 +59,11 @@ public final class ExcelReport {
      * @throws ReportRefusedException if the template has a mistake
      */
     public byte[] fill(String title, Supplier<List<String>> remarks) throws IOException {
+        return fill(title, List.of(), remarks);
+    }
+
+    /** The same, with warnings on a sheet in front of the others, so that a prescribed page keeps its layout. */
+    public byte[] fill(String title, List<String> warnings, Supplier<List<String>> remarks) throws IOException {
         ByteArrayOutputStream filled = new ByteArrayOutputStream();
         try (XSSFWorkbook template = ExcelTemplate.open(path);
                 XSSFWorkbook workbook = ExcelTemplate.open(path)) {
@@ -68,6 +76,9 @@ public final class ExcelReport {
         // POI learns of array formulas only when it reads them.
         try (XSSFWorkbook workbook = calculation.of(filled.toByteArray())) {
             fitNumbers(workbook);
+            if (!warnings.isEmpty()) {
+                prepend(workbook, warnings);
+            }
             filled.reset();
             workbook.write(filled);
         }
@@ -106,6 +117,22 @@ public final class ExcelReport {
 
     private RowLayout layout(String sheet) {
         return Objects.requireNonNull(layouts.get(sheet));
+    }
+
+    private void prepend(XSSFWorkbook workbook, List<String> warnings) {
+        String heading = Message.of("own-form.warnings").in(language);
+        XSSFSheet sheet = workbook.getSheet(heading) == null ? workbook.createSheet(heading) : workbook.createSheet();
+        sheet.setColumnWidth(0, WARNING_CHARACTERS * UNITS_A_CHARACTER);
+        CellWriter writer = new CellWriter(workbook, formats, language);
+        writer.text(sheet.createRow(0).createCell(0), heading);
+        for (String warning : warnings) {
+            XSSFCell cell = sheet.createRow(sheet.getLastRowNum() + 2).createCell(0);
+            writer.text(cell, warning);
+            CellUtil.setCellStyleProperty(cell, CellPropertyType.WRAP_TEXT, true);
+        }
+        workbook.setSheetOrder(sheet.getSheetName(), 0);
+        workbook.setActiveSheet(0);
+        workbook.setSelectedTab(0);
     }
 
     private static void append(XSSFWorkbook workbook, CellWriter writer, List<String> remarks) {

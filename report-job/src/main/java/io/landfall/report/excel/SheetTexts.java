@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.apache.poi.ss.usermodel.BorderStyle;
 import org.apache.poi.ss.usermodel.CellType;
+import org.apache.poi.ss.usermodel.PrintSetup;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.xssf.usermodel.XSSFCell;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
@@ -21,6 +24,10 @@ import org.openxmlformats.schemas.spreadsheetml.x2006.main.CTHeaderFooter;
 
 /** Changes the texts of an Excel template before it is filled. */
 public final class SheetTexts {
+    /** One and a half times the printed width of A4. */
+    private static final int MAX_FITTED_PIXELS = 1_000;
+
+    private static final int MAX_EMPTY_ROWS = 100;
 
     private SheetTexts() {}
 
@@ -29,6 +36,8 @@ public final class SheetTexts {
         try (XSSFWorkbook workbook = ExcelTemplate.open(template)) {
             List<TemplateText> texts = new ArrayList<>();
             for (Sheet sheet : workbook) {
+                trim(sheet);
+                fitToPage(sheet);
                 ExcelTemplate.cells(sheet)
                         .filter(cell -> cell.getCellType() == CellType.STRING)
                         .map(SheetTexts::ofCell)
@@ -48,6 +57,41 @@ public final class SheetTexts {
             try (OutputStream target = Files.newOutputStream(template)) {
                 workbook.write(target);
             }
+        }
+    }
+
+    /** Google Sheets saves 1,000 rows of empty cells. They take long to fill, and remarks would stand many pages below the form. */
+    private static void trim(Sheet sheet) {
+        int last = ExcelTemplate.cells(sheet)
+                .filter(cell -> cell.getCellType() != CellType.BLANK
+                        || cell.getCellStyle().getBorderBottom() != BorderStyle.NONE)
+                .mapToInt(XSSFCell::getRowIndex)
+                .max()
+                .orElse(0);
+        if (sheet.getLastRowNum() > last + MAX_EMPTY_ROWS) {
+            while (sheet.getLastRowNum() > last + 1) {
+                sheet.removeRow(sheet.getRow(sheet.getLastRowNum()));
+            }
+        }
+    }
+
+    /** A form that just fills its page in Excel is wider with LibreOffice's fonts, which would print its last columns on a further page. */
+    private static void fitToPage(Sheet sheet) {
+        int last = ExcelTemplate.cells(sheet)
+                .mapToInt(XSSFCell::getColumnIndex)
+                .max()
+                .orElse(0);
+        double pixels = IntStream.rangeClosed(0, last)
+                .mapToDouble(sheet::getColumnWidthInPixels)
+                .sum();
+        PrintSetup page = sheet.getPrintSetup();
+        boolean isSetUp = sheet.getFitToPage()
+                || page.getScale() != 100
+                || IntStream.of(sheet.getColumnBreaks()).anyMatch(at -> at < last);
+        if (!isSetUp && pixels < MAX_FITTED_PIXELS * (page.getLandscape() ? Math.sqrt(2) : 1)) {
+            sheet.setFitToPage(true);
+            page.setFitWidth((short) 1);
+            page.setFitHeight((short) 0);
         }
     }
 

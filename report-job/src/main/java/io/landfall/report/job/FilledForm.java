@@ -64,6 +64,7 @@ public record FilledForm(
         ExcelReport excel = new ExcelReport(template.get(), queries, formats, language, office);
         byte[] workbook = excel.fill(
                 title,
+                queries.warnings(),
                 () -> queries.unreadRemarks().stream()
                         .map(remark -> remark.in(language))
                         .toList());

@@ -61,7 +61,7 @@ public final class OpenForm implements AutoCloseable {
                     archive,
                     version.get(),
                     installed,
-                    new MarkParser(contract, readBy(version.get(), contracts), any -> true));
+                    new MarkParser(contract, among(saved.readableBy(version.get()), contracts), any -> true));
         }
         return unpack(
                 version.get()
@@ -71,10 +71,13 @@ public final class OpenForm implements AutoCloseable {
                 name);
     }
 
-    /** The contracts in force that the marks of a form may read. */
-    public static List<DatasetContract> readBy(FormVersion form, ContractStore contracts) throws IOException {
+    /** The contracts in force of the datasets that a form may read; empty stands for all. */
+    public static List<DatasetContract> among(Optional<List<String>> readable, ContractStore contracts)
+            throws IOException {
         return new ContractsInForce(contracts)
-                .all().stream().filter(other -> form.mayRead(other.dataset())).toList();
+                .all().stream()
+                        .filter(other -> readable.isEmpty() || readable.get().contains(other.dataset()))
+                        .toList();
     }
 
     /** Unpacks a Word or Excel file alone, with the queries of the standard form, and reads its marks. */

@@ -366,8 +366,11 @@ public final class ReportJob implements AutoCloseable {
         TimeLimit time = new TimeLimit(session, timeLimit);
         try (time) {
             FormQueries queries = new FormQueries(session, new Path(root), source, moved);
-            if (basis.saved().flatMap(FormVersion::sees).isPresent()) {
-                queries.useDatasets(OpenForm.readBy(basis.saved().orElseThrow(), new ContractStore(hdfs())));
+            Optional<List<String>> readable = basis.saved().isPresent()
+                    ? savedForms().readableBy(basis.saved().get())
+                    : Optional.empty();
+            if (readable.isPresent()) {
+                queries.useDatasets(OpenForm.among(readable, new ContractStore(hdfs())));
             }
             ReportRecord record = write(request, reportId, source, queries, marks);
             ReportReady report = record.report();

@@ -102,7 +102,9 @@ final class MarkResults {
             ResultTable summary = queries.result("run_summary");
             Stream.of("outdated", "doubts")
                     .flatMap(column -> Message.text(String.valueOf(summary.value(0, column))).ifAny().stream())
-                    .forEach(queries::addRemark);
+                    .forEach(queries::addWarning);
+        } else {
+            queries.warnOfFiles();
         }
     }
 
@@ -172,19 +174,28 @@ final class MarkResults {
         try {
             return mark.is(MarkWord.ROW_NUMBER)
                     ? Optional.of(number)
-                    : mark.meaning().flatMap(line.files()::of);
+                    : mark.meaning().flatMap(line.files()::of).map(value -> typed(mark, value));
         } catch (FormulaException e) { // two companions of a file differ in a parameter
             return figure(mark, new Value.Missing(e.mistake().message()));
         }
     }
 
-    /** The reason why a figure has no value stands at the end of the document. */
+    /** A workbook's SUM would pass over a parameter that is a text. A code such as 0042 stays one. */
+    private Object typed(WrittenMark mark, Object value) {
+        return mark.is(FormMark.Parameter.class)
+                        && isUnrounded.test(mark)
+                        && value.toString().matches("-?(0|[1-9]\\d{0,8})(\\.\\d{1,6})?")
+                ? new BigDecimal(value.toString())
+                : value;
+    }
+
+    /** The reason why a figure has no value stands in front of the document. */
     private Optional<?> figure(WrittenMark mark, Value value) {
         if (value instanceof Value.Number number) {
             return Optional.of(isUnrounded.test(mark) ? number.value() : withItsDigits(number.shown()));
         }
         if (value instanceof Value.Missing missing && !value.equals(Value.NONE)) {
-            queries.addRemark(
+            queries.addWarning(
                     Message.of("own-form.no-value").with("mark", mark.inner()).with("reason", missing.why()));
         }
         return values.text(value);

@@ -4,6 +4,7 @@ import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.form.FormMark;
 import io.landfall.contract.internal.form.MarkWord;
 import io.landfall.contract.message.Message;
+import io.landfall.report.template.Placeholder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ import java.util.Optional;
 record MarkTable(String name, List<WrittenMark> marks) {
 
     /** The result of the marks that are not repeated; it has one row. */
-    static final String ONCE = "_marks";
+    static final String ONCE = Placeholder.OF_MARKS;
 
     /** Sorts marks into their tables. That of {@link #ONCE} is always there. */
     static List<MarkTable> of(List<WrittenMark> marks) {

@@ -52,7 +52,8 @@ public final class FormQueries implements Results {
     private Optional<List<DatasetContract>> givenDatasets = Optional.empty();
     private final Map<String, ChartFile> addedCharts = new HashMap<>();
     private final Set<String> chartsWithoutTime = new HashSet<>();
-    private final Set<Message> addedRemarks = new LinkedHashSet<>();
+    private final Set<Message> warnings = new LinkedHashSet<>();
+    private boolean warnsOfFiles;
 
     /**
      * Prepares the queries of a report.
@@ -176,9 +177,20 @@ public final class FormQueries implements Results {
         }
     }
 
-    /** Adds a sentence to {@link #unreadRemarks}. */
-    public synchronized void addRemark(Message remark) {
-        addedRemarks.add(remark);
+    /** Adds a sentence to the {@link #warnings}. */
+    public synchronized void addWarning(Message remark) {
+        warnings.add(remark);
+    }
+
+    /** Adds those about missing, failed and amber files, and about rejected rows. */
+    public synchronized void warnOfFiles() {
+        result("warnings").rows().forEach(row -> addWarning(Message.text(row.getString(1))));
+        warnsOfFiles = true;
+    }
+
+    /** What must stand in front of a form that has no place for it. */
+    public synchronized List<String> warnings() {
+        return warnings.stream().map(warning -> warning.in(source.language())).toList();
     }
 
     ReportRows rows() {
@@ -203,7 +215,19 @@ public final class FormQueries implements Results {
 
     /** A sentence for each kind of stored rows that the report does not count, and each remark on its totals. */
     public synchronized List<Message> remarks() {
-        return tables.omitted().stream().map(ReportRows.Omitted::remark).toList();
+        return tables.omitted().stream()
+                .filter(omitted -> !isAmongWarnings(omitted))
+                .map(ReportRows.Omitted::remark)
+                .toList();
+    }
+
+    /** The warnings name each file, but a doubt may also come from a file of another period. */
+    private boolean isAmongWarnings(ReportRows.Omitted omitted) {
+        return warnsOfFiles
+                && List.of("amber", "waiting").contains(omitted.reason())
+                && source.files().all().stream()
+                        .filter(file -> omitted.remark().english().contains(file.name()))
+                        .allMatch(file -> warnings().stream().anyMatch(warning -> warning.contains(file.label())));
     }
 
     /** What must stand at the end of a filled form, since it has read no table that says so. */
@@ -212,7 +236,6 @@ public final class FormQueries implements Results {
         if (Stream.of("files", "rejects", "warnings").noneMatch(views::containsKey)) {
             new ReportRemarks(source, List.of()).rejected().ifPresent(unread::add);
         }
-        unread.addAll(addedRemarks);
         return unread;
     }
 

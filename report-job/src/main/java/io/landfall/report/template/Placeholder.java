@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
  * @param end index after its last character
  */
 public record Placeholder(String query, String column, int start, int end) {
+    /** Begins the names of the results that marks in people's words become. */
+    public static final String OF_MARKS = "_marks";
+
     private static final String CHART = "chart";
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{\\{\\s*([\\p{L}_][\\p{L}\\p{N}_]*)\\.([^{}]+?)\\s*}}");

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param place where a person finds it
  * @param row equal for the texts of one row of a table; empty outside of tables
- * @param isEdge whether it is in a header or footer
+ * @param isEdge whether it is in a header, footer or footnote
  */
 public record TemplateText(Message place, Optional<Object> row, boolean isEdge, String text, Editor editor) {
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.poi.UnsupportedFileFormatException;
 import org.apache.poi.ooxml.util.DocumentHelper;
 import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
@@ -51,7 +52,7 @@ final class WordFile implements AutoCloseable {
         }
         this.main = file.getPart(core.getRelationship(0));
         this.text = read(main);
-        for (String kind : List.of("header", "footer")) {
+        for (String kind : List.of("header", "footer", "footnotes", "endnotes")) {
             for (PackageRelationship relation : main.getRelationshipsByType(RELATIONS + kind)) {
                 PackagePart part = main.getRelatedPart(relation);
                 edges.put(part, read(part));
@@ -82,9 +83,12 @@ final class WordFile implements AutoCloseable {
         return Word.children(text.getDocumentElement(), "body").get(0);
     }
 
-    /** Headers and footers. */
+    /** Headers, footers, and each footnote and endnote. */
     List<Element> edges() {
-        return edges.values().stream().map(Document::getDocumentElement).toList();
+        return edges.values().stream()
+                .map(Document::getDocumentElement)
+                .flatMap(part -> part.getLocalName().endsWith("notes") ? Word.children(part).stream() : Stream.of(part))
+                .toList();
     }
 
     /** Level of a paragraph's heading, from 1; empty if it is none. */

@@ -74,10 +74,16 @@ public final class WordReport implements AutoCloseable {
                 language,
                 source.form().file().title().in(language),
                 source.form().file().fileName().in(language));
+        Element body = report.file.body();
+        Node first = body.getFirstChild();
+        queries.warnings().forEach(warning -> body.insertBefore(report.paragraph(warning), first));
+        report.remarks.addAll(queries.warnings());
         report.remarks.addAll(remarks);
         for (Message remark : queries.unreadRemarks()) {
             String text = remark.in(language);
-            report.append(text);
+            body.insertBefore(
+                    report.paragraph(text),
+                    Word.children(body, "sectPr").stream().findFirst().orElse(null));
             if (!remarks.contains(text)) {
                 report.remarks.add(text);
             }
@@ -85,12 +91,10 @@ public final class WordReport implements AutoCloseable {
         return report;
     }
 
-    private void append(String text) {
-        Element body = file.body();
-        Element paragraph = body.getOwnerDocument().createElementNS(Word.MAIN, "w:p");
+    private Element paragraph(String text) {
+        Element paragraph = file.body().getOwnerDocument().createElementNS(Word.MAIN, "w:p");
         addText(paragraph, text);
-        body.insertBefore(
-                paragraph, Word.children(body, "sectPr").stream().findFirst().orElse(null));
+        return paragraph;
     }
 
     private static void addText(Element paragraph, String content) {

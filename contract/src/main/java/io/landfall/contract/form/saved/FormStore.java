@@ -1,5 +1,6 @@
 package io.landfall.contract.form.saved;
 
+import io.landfall.contract.internal.form.AuthorRights;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.FileNotFoundException;
@@ -89,6 +90,18 @@ public final class FormStore {
         return forms.values().stream()
                 .filter(version -> version.exists() && version.hasOnlyMarks())
                 .reduce((older, newer) -> newer);
+    }
+
+    /** The only datasets that a version may read: those that its author saw then, and still sees. Empty: all. */
+    public Optional<List<String>> readableBy(FormVersion version) throws IOException {
+        String author = versions(version.dataset(), version.form()).stream()
+                .filter(each -> each.number() <= version.number() && each.step() != FormVersion.Step.SCHEDULED)
+                .reduce(version, (older, newer) -> newer)
+                .requestedBy();
+        return files.read(AuthorRights.PATH)
+                .map(json -> Json.read(json, AuthorRights.class).datasets().get(author))
+                .map(today -> today.stream().filter(version::mayRead).toList())
+                .or(version::sees);
     }
 
     /** The files of a version. */
