@@ -127,13 +127,13 @@ class CampaignTest {
 
     @Test
     void marksARunThatIsLessThanHalfAsLongAsUsual() throws Exception {
-        rig.countRows(300);
+        rig.last(29.95);
         rig.add("half.csv", 5);
-        rig.countRows(299);
+        rig.last(20);
         Version brief = rig.add("brief.csv", 5);
 
         assertThat(text(RUNS)).containsOnlyOnce("Much shorter").contains("brief.csv pass Much shorter");
-        assertThat(text(RUNS + "/" + brief.id())).contains("299 rows, usually 600");
+        assertThat(text(RUNS + "/" + brief.id())).contains("20 s, usually 59.9 s");
     }
 
     @Test

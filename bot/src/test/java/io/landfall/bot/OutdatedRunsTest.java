@@ -98,7 +98,13 @@ class OutdatedRunsTest {
                 .seal(
                         TestHistory.entry(file, "", 1, Instant.parse("2026-03-05T00:00:00Z"))
                                 .build(),
-                        new Version.Facts("", Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(night)),
+                        new Version.Facts(
+                                "",
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of(night),
+                                Optional.empty()),
                         new Effect(List.of(new Effect.Slice("", "", Optional.empty(), 1, 0, 0, List.of()))))
                 .number();
         Change stored = History.read(lone.bot.parts.hdfs, "rig").change(number).orElseThrow();

@@ -56,7 +56,7 @@ final class RigRuns {
             INSERT INTO landfall.rig SELECT 1000 * %2$s + 100 * i, time '23:59:30' + i * interval '0.1 s', '2026-03-01',
               CASE WHEN i < 150 THEN 'run-up' WHEN i BETWEEN 250 AND 259 THEN NULL WHEN i < 500 THEN 'hold' ELSE 'stop' END,
               1772409570000 + 100 * i, least(i * 20, 3000, (599 - i) * 30),
-              CASE WHEN i IN (400, 401) THEN %2$s WHEN i = 5 THEN 'NaN' WHEN i = 20 THEN -1.5 ELSE 2 + sin(i / 5.0 / %2$s) END,
+              CASE WHEN i IN (400, 401) THEN %2$s WHEN i = 5 THEN 'NaN' WHEN i = 6 THEN -9999 WHEN i = 20 THEN -1.5 ELSE 2 + sin(i / 5.0 / %2$s) END,
               CASE WHEN i %% 10 = 0 THEN 60 + i / 20.0 END, %1$s, i + 1 FROM generate_series(599, 0, -1) AS i;
             INSERT INTO landfall.rig_limits VALUES (1, 'force', NULL, %3$s, 0, NULL, '%4$s', (%2$s > %3$s)::integer, NULL, %2$s, 401, 40 + %2$s, 1, 0, %1$s),
               (2, 'oil', NULL, 95, 3, 'hold', 'pass', 0, 8, 84.5, 491, 49 + %2$s, 0.79999, 7, %1$s);
@@ -68,7 +68,7 @@ final class RigRuns {
     private int sets;
     private int files;
     private int limit;
-    private int rows = 600;
+    private double seconds = 59.9;
     private String contract = "";
 
     RigRuns(NameNodeStub hdfs, LoneBot lone) throws IOException {
@@ -110,12 +110,23 @@ final class RigRuns {
     Version add(String name, int peak) {
         LedgerEntry entry = seal(name, peak);
         return commit(
-                entry, ScriptedFiles.with(Version.of(entry, Version.Facts.ofSender("")), Decision.Status.ACCEPTED));
+                entry,
+                ScriptedFiles.with(
+                        Version.of(
+                                entry,
+                                new Version.Facts(
+                                        "",
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.of(seconds))),
+                        Decision.Status.ACCEPTED));
     }
 
-    /** What the ledger says of the next runs. */
-    void countRows(int count) {
-        rows = count;
+    /** What the history says of the next runs. */
+    void last(double duration) {
+        seconds = duration;
     }
 
     Version evaluateAgain(Version run, int peak) {
@@ -142,7 +153,7 @@ final class RigRuns {
                 file.generation());
         hdfs.write(Layout.sample(file), new TableSample(List.of(), List.of(), 0));
         lone.clock.pass(Duration.ofMinutes(1));
-        return TestHistory.entry(file, "", rows, lone.clock.instant())
+        return TestHistory.entry(file, "", 600, lone.clock.instant())
                 .contract("1.0.0", contract)
                 .companions(List.of(), Map.of("plan.specimen", "<S-" + peak + ">", "plan.stand", "B"))
                 .codedNotes(List.of(verdict.note()))

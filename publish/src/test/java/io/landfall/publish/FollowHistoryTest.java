@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,6 +132,37 @@ class FollowHistoryTest extends ChangesFixture {
                         read(
                                 "SELECT count(DISTINCT transaction), count(*) FILTER (WHERE name = 'wells_north') FROM landfall.writes"))
                 .containsExactly("1|7");
+    }
+
+    @Test
+    void marksARunThatIsMuchShorterThanTheOthersAsTheyComeAndGo() throws Exception {
+        String query =
+                "SELECT name, seconds::int, usual_seconds::int FROM landfall._runs JOIN landfall.files USING (_file) WHERE much_shorter";
+        commit(List.of(run("brief.csv", 29), run("a.csv", 60)));
+        follow();
+        assertThat(read(query)).isEmpty();
+
+        List<Version> later = List.of(run("half.csv", 30), run("b.csv", 70));
+        commit(later);
+        follow();
+        assertThat(read(query)).containsExactly("brief.csv|29|60");
+
+        commit(List.of(as(later.get(1), Decision.Status.LEFT_OUT)));
+        follow();
+        assertThat(read(query)).isEmpty();
+    }
+
+    private Version run(String name, double seconds) throws Exception {
+        Version run = store(file(name, 1));
+        return run.with(
+                run.stored(),
+                new Version.Facts(
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(seconds)));
     }
 
     @Test

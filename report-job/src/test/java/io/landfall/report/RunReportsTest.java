@@ -61,7 +61,7 @@ class RunReportsTest {
                 "");
         FileRef file = runs.seal("a.csv", "03.02.2026", """
                 SELECT TIME '08:00:00' + to_seconds(s) AS t, mode, v::DOUBLE AS v, n::DOUBLE AS n FROM (VALUES
-                  (0, 'idle', 10, 1), (1, 'idle', NULL, 2), (2, NULL, 90, 9), (3, 'idle', NULL, 3), (4, 'idle', 20, 3),
+                  (0, 'idle', 10, 1), (1, 'idle', -9999, 2), (2, NULL, 90, 9), (3, 'idle', NULL, 3), (4, 'idle', 20, 3),
                   (4, 'brake', 15, 7), (5, 'brake', 5, 6)) r(s, mode, v, n)""", Map.of());
         Path report = runs.report(new ReportScope.FileReport(file));
 
@@ -157,7 +157,6 @@ class RunReportsTest {
     void showsRunsWithoutCoverageBesideOthersAndNamesShortAndUncheckedOnesFirst() throws Exception {
         runs.declare(COLUMNS, "columns: {time: t}", LIMITS);
         runs.seal("brief.csv", "2026-02-03", PULL + " LIMIT 1", Map.of());
-        runs.countRows(6);
         runs.seal("new.csv", "2026-02-03", PULL, RESULTS, FAIL);
         runs.omitCoverage();
         runs.seal(
@@ -166,6 +165,7 @@ class RunReportsTest {
                 PULL,
                 Map.of(ResultTable.LIMITS, "VALUES (1, 'strain', NULL, 3, 0, NULL, 'pass', 0)"),
                 new RunVerdict(Verdict.PASS, 0, Message.NONE).note());
+        runs.commit(0, 1.25, 1.25);
         runs.claim("new.csv");
         runs.claim("next.csv");
 

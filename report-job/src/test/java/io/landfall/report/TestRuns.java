@@ -4,6 +4,12 @@ import static io.landfall.report.spark.TestSpark.SPARK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
@@ -23,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A recording whose runs and results are written by hand, each under the contract that was declared last. */
 final class TestRuns {
@@ -32,7 +39,7 @@ final class TestRuns {
     private final TestWarehouse warehouse;
     private String sha256 = "";
     private boolean hasCoverage = true;
-    private int length = 1;
+    private final List<LedgerEntry> entries = new ArrayList<>();
 
     TestRuns(Path folder) {
         this.folder = folder;
@@ -57,9 +64,34 @@ final class TestRuns {
         hasCoverage = false;
     }
 
-    /** What the ledger says of the next runs. */
-    void countRows(int count) {
-        length = count;
+    /** Writes a history in which the sealed runs last so many seconds. */
+    void commit(double... durations) throws IOException {
+        List<Version> versions = new ArrayList<>();
+        List<Place> places = new ArrayList<>();
+        for (LedgerEntry entry : entries) {
+            double seconds = durations[versions.size()];
+            Version run = Version.of(
+                    entry,
+                    new Version.Facts(
+                            "",
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(seconds)));
+            versions.add(run.with(run.decision().to(Decision.Status.ACCEPTED, "")));
+            places.add(new Place(entry.file(), entry.unit(), Place.Outcome.READ, run.id(), false));
+        }
+        Change.Cause cause = new Change.Cause(Change.Kind.ARRIVAL, "", Instant.EPOCH, "", Message.NONE, 0);
+        Path change = warehouse.root().resolve(HistoryLayout.change(DATASET, 1));
+        Files.createDirectories(change.getParent());
+        Files.write(
+                change,
+                Json.bytes(
+                        new Change(1, cause, sha256, List.of(), versions, List.of(), List.of(), places, Effect.NONE)));
+        Path inForce = warehouse.root().resolve(HistoryLayout.IN_FORCE);
+        Files.createDirectories(inForce.getParent());
+        Files.write(inForce, new byte[0]);
     }
 
     /** Marks a file as arrived. */
@@ -82,8 +114,7 @@ final class TestRuns {
             Map<ResultTable, String> tables,
             Message... notes) {
         FileRef file = TestWarehouse.file(DATASET, name, 1);
-        List<Part> parts =
-                new ArrayList<>(List.of(new Part(Part.Kind.CURATED, warehouse.part(file, 0, rows), length, 0)));
+        List<Part> parts = new ArrayList<>(List.of(new Part(Part.Kind.CURATED, warehouse.part(file, 0, rows), 1, 0)));
         tables.forEach((table, query) -> {
             String path = file.key() + "." + table.tableName() + ".parquet";
             TestWarehouse.sql(
@@ -97,13 +128,14 @@ final class TestRuns {
                                     warehouse.root().resolve(path)));
             parts.add(new Part(Part.Kind.TABLE, path, 1, 0));
         });
-        warehouse.write(LedgerEntry.of(UnitRef.of(file), file)
+        entries.add(LedgerEntry.of(UnitRef.of(file), file)
                 .time(LedgerEntry.SEALED, Instant.parse("2026-09-01T00:00:00Z"))
                 .contract("1.0.0", sha256)
-                .ranges(List.of(new RangeResult(0, 0, 1, new RowCounts(length, length, 0, 0), Map.of(), parts)))
+                .ranges(List.of(new RangeResult(0, 0, 1, new RowCounts(1, 1, 0, 0), Map.of(), parts)))
                 .companions(List.of(), parameters)
                 .codedNotes(List.of(notes))
                 .build());
+        warehouse.write(entries.get(entries.size() - 1));
         return file;
     }
 

@@ -6,6 +6,7 @@ import io.landfall.bot.totals.PublishedTable;
 import io.landfall.bot.totals.Queries;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.recording.Placeholders;
 import io.landfall.contract.internal.recording.Recording;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -119,9 +120,15 @@ public record ShownRows(PublishedTable table, PublishedFiles files, List<Field> 
 
     /** The numbers that can be drawn or added up. */
     public List<Field> numbers() {
+        Placeholders placeholders = Placeholders.of(contract());
         String axis = axis().map(Field::name).orElse("");
         return of(Field.Kind.NUMBER).stream()
                 .filter(field -> !field.name().equals(axis))
+                .map(field -> new Field(
+                        field.name(),
+                        field.title(),
+                        field.kind(),
+                        placeholders.without(field.name(), field.term(), "float8")))
                 .toList();
     }
 

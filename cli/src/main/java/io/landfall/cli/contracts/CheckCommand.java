@@ -91,7 +91,9 @@ public final class CheckCommand implements Callable<Integer> {
         contracts.forEach(
                 contract -> TableWidth.warning(contract).ifPresent(warning -> context.complain("Warning: " + warning)));
         for (DatasetContract contract : contracts) {
-            TwoReadings.warnings(contract.evaluation().texts())
+            List<String> formulas = new ArrayList<>(contract.evaluation().texts());
+            contract.overview().summaries().figures().forEach(figure -> formulas.add(figure.formula()));
+            TwoReadings.warnings(formulas)
                     .forEach(warning -> context.complain("Warning: " + contract.dataset() + ": " + warning.english()));
         }
         ContractReader.unchecked(documents()).forEach(rule -> context.complain("Warning: " + rule));

@@ -133,6 +133,18 @@ class ContractToolsTest {
     }
 
     @Test
+    void warnsOfANamedFigureWithTwoReadings() throws IOException {
+        Files.writeString(folder.resolve("a.odcs.yaml"), """
+                {apiVersion: v3.1.0, kind: DataContract, id: a, version: 1.0.0, status: active,
+                 schema: [{name: a, properties: [{name: x, logicalType: number}]}],
+                 customProperties: [{property: landfall.figures, value: [{name: Level, formula: 'LOG(MAX([x])*2,5)'}]}]}
+                """);
+
+        assertThat(run("check", "a.odcs.yaml")).isZero();
+        assertThat(err()).contains("Warning: a: ", "calculated as LOG(MAX([x])*2, 5)");
+    }
+
+    @Test
     void warnsOfAnSlaThatIsNotChecked() throws IOException {
         Files.writeString(folder.resolve("a.odcs.yaml"), """
     {apiVersion: v3.1.0, kind: DataContract, id: a, version: 1.0.0, status: active,

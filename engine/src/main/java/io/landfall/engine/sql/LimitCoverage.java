@@ -8,6 +8,7 @@ import io.landfall.engine.sql.recording.LimitSql;
 import io.landfall.engine.sql.recording.Terms;
 import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,9 @@ final class LimitCoverage {
     private final String gaps;
     private final boolean hasGaps;
 
+    /** The gaps, and the times in which the phase is not known. */
+    private final String unmeasured;
+
     /** Reads the run. Inputs that are not among the stored columns, since the contract's SQL drops them, have no known gaps. */
     LimitCoverage(SqlEngine engine, Evaluation evaluation, RunGaps run, LimitSql sql, Set<String> stored)
             throws SQLException {
@@ -45,16 +49,34 @@ final class LimitCoverage {
                 .toList());
         this.hasGaps = any(gaps);
         if (limit.phase().isPresent()) {
-            readPhase(RunGaps.tooLong(
-                    run.in(deciding().stream()
-                            .flatMap(column -> evaluation.withInputs(column).stream())
-                            .filter(column -> isRecorded(column, stored))
-                            .toList()),
-                    limit));
+            List<String> inputs = deciding().stream()
+                    .flatMap(column -> evaluation.withInputs(column).stream())
+                    .filter(column -> isRecorded(column, stored))
+                    .toList();
+            String unknown = RunGaps.tooLong(run.in(inputs), limit);
+            this.unmeasured = "(FROM " + gaps + " UNION FROM " + unknown + ")";
+            readPhase(unknown, hasPlaceholder(inputs));
         } else {
-            view(ROWS, "SELECT *, true AS _applies FROM " + run.inPieces(limit));
+            this.unmeasured = gaps;
+            view(ROWS, "SELECT *, true AS _applies FROM " + readings());
             view(PHASE, "FROM " + RunGaps.SPAN);
         }
+    }
+
+    /** A formula such as {@code IF([x] > 5, 1, 0)} has a value for a placeholder. That value must not end an exceedance. */
+    private String readings() throws SQLException {
+        return "(SELECT * REPLACE (if(%s AND %s = 0, NULL, %3$s) AS %3$s) FROM %4$s)"
+                .formatted(
+                        hasPlaceholder(evaluation.withInputs(limit.column())),
+                        sql.side(),
+                        Terms.name(limit.column()),
+                        run.inPieces(limit));
+    }
+
+    private String hasPlaceholder(Collection<String> columns) {
+        return columns.stream()
+                .map(column -> " OR " + sql.placeholders().sql(column, Terms.reading(column), "DOUBLE"))
+                .collect(Collectors.joining("", "(false", ")"));
     }
 
     private boolean isRecorded(String column, Set<String> stored) {
@@ -65,8 +87,12 @@ final class LimitCoverage {
         return sql.phaseColumn().flatMap(evaluation::phasesOf).map(Phases::list).orElse(List.of());
     }
 
-    /** The columns in the conditions of the limit's phase and of those before it. */
-    private List<String> deciding() {
+    /** The columns in the conditions of the limit's phase and of those before it; else the phase's own, unless SQL adds it. */
+    private List<String> deciding() throws SQLException {
+        if (phases().isEmpty()) {
+            return sql.phaseColumn().filter(engine.columns("input")::containsKey).stream()
+                    .toList();
+        }
         int own = phases().stream()
                 .map(phase -> Optional.of(phase.name()))
                 .toList()
@@ -78,8 +104,16 @@ final class LimitCoverage {
                 .toList();
     }
 
-    /** A term for whether a row without a phase may be in the limit's: all rows should have one, or a channel has had no reading yet. */
-    private String isPhaseUnknown() {
+    /**
+     * A term for whether a row without a phase may be in the limit's: all rows should have one, or a channel has had no reading yet. Where
+     * the file names the phases, it may unless the names around it are others.
+     */
+    private String isPhaseUnknown() throws SQLException {
+        if (phases().isEmpty()) {
+            return evaluation.computed().containsAll(deciding()) ? "false" : """
+                    greatest(lag(%1$s IGNORE NULLS) OVER (PARTITION BY _member ORDER BY _row),
+                      lead(%1$s IGNORE NULLS) OVER (PARTITION BY _member ORDER BY _row)) IS NOT FALSE""".formatted(sql.applies());
+        }
         if (phases().stream().anyMatch(phase -> phase.when().isEmpty())) {
             return "true";
         }
@@ -89,17 +123,17 @@ final class LimitCoverage {
                 .collect(Collectors.joining("", "(false", ")"));
     }
 
-    private void readPhase(String unknown) throws SQLException {
+    private void readPhase(String unknown, String isUndecided) throws SQLException {
         String rows = any(unknown)
-                ? run.inPieces(limit) + " ASOF LEFT JOIN " + merged(unknown, ">=") + " ON _clock > _from"
-                : "(SELECT *, NULL AS _to FROM " + run.inPieces(limit) + ")";
+                ? readings() + " ASOF LEFT JOIN " + merged(unknown, ">=") + " ON _clock > _from"
+                : "(SELECT *, NULL AS _to FROM " + readings() + ")";
         view(
                 ROWS,
-                "SELECT *, CASE WHEN _clock < _to OR (%1$s IS NULL AND %2$s) THEN NULL ELSE %1$s IS TRUE END AS _applies FROM %3$s"
-                        .formatted(sql.applies(), isPhaseUnknown(), rows));
+                "SELECT *, CASE WHEN _clock < _to OR %4$s OR (%1$s IS NULL AND %2$s) THEN NULL ELSE %1$s IS TRUE END AS _applies FROM %3$s"
+                        .formatted(sql.applies(), isPhaseUnknown(), rows, isUndecided));
         String stretches = """
                 (SELECT min(_clock) AS _from, max(_clock) AS _to
-                  FROM (SELECT _clock, _applies, count(*) FILTER (_applies IS NOT TRUE) OVER (ORDER BY _row) AS _stretch
+                  FROM (SELECT _clock, _applies, count(*) FILTER (_applies IS FALSE) OVER (ORDER BY _row) AS _stretch
                     FROM %s WHERE isfinite(_clock)) WHERE _applies GROUP BY _stretch
                   UNION SELECT greatest(_from, _start), least(_to, _end) FROM %s, %s)
                 """.formatted(ROWS, unknown, RunGaps.SPAN);
@@ -132,9 +166,9 @@ final class LimitCoverage {
                 SELECT first(_reading) AS _worst, first(_row) AS _at, first(_seconds) FROM (SELECT _row, _seconds, %s AS _reading FROM %s
                   WHERE _applies AND _reading IS NOT NULL ORDER BY %s DESC, _row LIMIT 1)
                 """.formatted(sql.reading(), ROWS, sql.excess("_reading"));
-        String missing = hasGaps
+        String missing = any(unmeasured)
                 ? "SELECT coalesce(sum(_length) / (SELECT nullif(sum(_end - _start), 0) FROM " + PHASE
-                        + "), 0), coalesce(max(_length), 0) FROM " + inPhase(gaps)
+                        + "), 0), coalesce(max(_length), 0) FROM " + inPhase(unmeasured)
                 : run.hasTime() ? "SELECT 0, 0" : "SELECT NULL, NULL";
         return "SELECT w.*, if(_worst IS NULL, 0, abs(round(1 - _share, 9))), _longest FROM (" + worst + ") w, ("
                 + missing + ") m(_share, _longest)";
@@ -156,8 +190,13 @@ final class LimitCoverage {
                 return Optional.of(Message.of("verdict.at-gap"));
             }
         }
-        return any(beyond + " WHERE _row IN (SELECT unnest([min(_row), max(_row)]) FROM " + RunGaps.ROWS + " WHERE "
-                        + sql.reading() + " IS NOT NULL)")
+        // A file of a zip has edges of its own, unless the next one goes on where it ends.
+        String edges = """
+                SELECT unnest([if(lag(_to) OVER w <= _from, NULL, _first), if(lead(_from) OVER w >= _to, NULL, _last)])
+                FROM (SELECT min(_row) AS _first, max(_row) AS _last, min(_seconds) AS _from, max(_seconds) AS _to
+                  FROM %s WHERE %s IS NOT NULL GROUP BY _member) WINDOW w AS (ORDER BY _first)
+                """.formatted(ROWS, sql.reading());
+        return any(beyond + " WHERE _row IN (" + edges + ")")
                 ? Optional.of(Message.of("verdict.at-edge"))
                 : Optional.empty();
     }

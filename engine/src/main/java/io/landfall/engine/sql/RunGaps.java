@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * its {@code _length}. At an edge of the file there is no such reading, and that time is infinite.
  */
 final class RunGaps {
-    /** The rows with {@code _clock}: their seconds, which go on where the recorder's clock starts again. */
+    /** The rows with {@code _clock}: their seconds, which go on where the recorder's clock starts again; and the {@code _member} of a zip. */
     static final String ROWS = "_landfall_clocked";
 
     /** The first and the last time of the run, as {@code _start} and {@code _end}. */
@@ -56,16 +56,15 @@ final class RunGaps {
      */
     static RunGaps of(SqlEngine engine, String stored, String all, List<Long> members, Scope scope)
             throws SQLException {
-        String member = members.isEmpty()
-                ? ""
-                : "PARTITION BY len(list_filter(" + members + ", lambda _first: _first <= _row))";
-        String order = " OVER (" + member + " ORDER BY _row)";
-        String steps = "(SELECT *, lag(_seconds IGNORE NULLS)" + order + " - _seconds AS _back FROM " + stored + ")";
+        String member = members.isEmpty() ? "0" : "len(list_filter(" + members + ", lambda _first: _first <= _row))";
+        String rows = "(SELECT *, " + member + " AS _member FROM " + stored + ")";
+        String order = " OVER (" + (members.isEmpty() ? "" : "PARTITION BY _member") + " ORDER BY _row)";
+        String steps = "(SELECT *, lag(_seconds IGNORE NULLS)" + order + " - _seconds AS _back FROM " + rows + ")";
         long restarts = scope.isRecording() ? engine.number("SELECT count(*) FROM " + steps + " WHERE _back > 1") : 0;
         String clock = scope.isRecording() ? "_seconds" : "NULL::DOUBLE";
         engine.execute(
                 restarts == 0 || restarts > 1 + MAX_RESTARTS * engine.number("SELECT count(*) FROM " + stored)
-                        ? "CREATE VIEW " + ROWS + " AS SELECT *, " + clock + " AS _clock FROM " + stored
+                        ? "CREATE VIEW " + ROWS + " AS SELECT *, " + clock + " AS _clock FROM " + rows
                         : "CREATE TABLE " + ROWS + " AS SELECT *, _seconds + sum(if(_back > 1, _back, 0))" + order
                                 + " AS _clock FROM " + steps);
         engine.execute("""
@@ -89,14 +88,32 @@ final class RunGaps {
             String isRead = "(%1$s IS NOT NULL AND (isnan(TRY_CAST(%1$s AS DOUBLE)) OR %2$s) IS NOT TRUE)"
                     .formatted(Terms.name(column), placeholders.sql(column, Terms.reading(column), "DOUBLE"));
             boolean isComplete = engine.number("SELECT count(*) FROM " + ROWS + " WHERE NOT " + isRead) == 0;
-            found.add(table(isComplete ? EACH_ROW : isRead));
+            found.add(table(isComplete ? EACH_ROW : isRead, SPAN));
+            found.addAll(inMembers(column, isRead));
         }
         return found.isEmpty()
-                ? table(EACH_ROW)
+                ? table(EACH_ROW, SPAN)
                 : found.stream().distinct().collect(Collectors.joining(" UNION FROM ", "(FROM ", ")"));
     }
 
-    private String table(String isRead) throws SQLException {
+    /** Files of a zip that have a channel for the same times do not fill each other's gaps. Each has its own, within its own time. */
+    private List<String> inMembers(String column, String isRead) throws SQLException {
+        String overlapping = """
+                WITH m AS (SELECT _member, min(_clock) AS _start, max(_clock) AS _end FROM %s WHERE isfinite(_clock)
+                  GROUP BY _member HAVING count(%s) > 0)
+                FROM m SEMI JOIN m o ON m._member <> o._member AND m._start < o._end AND o._start < m._end
+                """.formatted(ROWS, Terms.name(column));
+        List<String> found = new ArrayList<>();
+        for (List<String> member : engine.texts(overlapping)) {
+            String span =
+                    "(SELECT '%s'::DOUBLE AS _start, '%s'::DOUBLE AS _end)".formatted(member.get(1), member.get(2));
+            found.add("(SELECT greatest(_from, _start) AS _from, least(_to, _end) AS _to, _length FROM "
+                    + table(isRead + " AND _member = " + member.get(0), span) + ", " + span + ")");
+        }
+        return found;
+    }
+
+    private String table(String isRead, String span) throws SQLException {
         String known = tables.get(isRead);
         if (known != null) {
             return known;
@@ -111,7 +128,7 @@ final class RunGaps {
         engine.execute("""
                 CREATE TABLE %s AS SELECT _from, _to, round(least(_to, _end) - greatest(_from, _start), 6) AS _length
                 FROM _landfall_intervals, %s WHERE least(_to, _end) - greatest(_from, _start) > %s.001 * (%s)
-                """.formatted(name, SPAN, USUAL_INTERVALS, usual));
+                """.formatted(name, span, USUAL_INTERVALS, usual));
         tables.put(isRead, name);
         return name;
     }

@@ -199,7 +199,8 @@ final class SmallDataset {
                         span,
                         FileDates.of(rules.contract(), entry, span),
                         stored.delivery(Version.Stored.of(entry)),
-                        stored.recorded(Version.Stored.of(entry))));
+                        stored.recorded(Version.Stored.of(entry)),
+                        Optional.empty()));
     }
 
     void damage(String id) throws IOException {

@@ -29,6 +29,9 @@ class FieldUnitsTest {
             Inlet (bar)   | bar | Inlet (MPa)   | 8.17  | 81.7  | true
             Давление, бар | бар | Давление, кПа | 250,5 | 2.505 | true
             Road speed    | m/s | Road speed [km/h] | 90 | 25   | true
+            Inlet (Bar)   | Bar | INLET (MPA)   | 8.17  | 81.7  | true
+            Давление, бар | бар | ДАВЛЕНИЕ, КПА | 250,5 | 2.505 | true
+            ALT_M         | m   | Alt_Ft        | 1000  | 304.8 | true
             alt_m         | m   | alt_ft        | 1000  | 304.8 | true
             Power (mW)    | mW  | Power (MW)    | 2e-9  | 2     | true
             Oil (°C)      | °C  | Oil (°F)      | 32    | 0     | false
@@ -77,7 +80,7 @@ class FieldUnitsTest {
 
     @Test
     void leavesOtherChannelsAndQuantitiesAlone() throws IOException {
-        for (String found : List.of("Outlet (MPa)", "Inlet (kg)")) {
+        for (String found : List.of("Outlet (MPa)", "Inlet (kg)", "Inlet (mPa)")) {
             assertThat(Reading.of(contract("Inlet (bar)", "bar"), "t,n," + found + "\n0,7,2\n")
                             .rows())
                     .containsExactly("0|7|");

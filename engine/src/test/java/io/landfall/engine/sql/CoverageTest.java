@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs of a fan with missing data. A whole one has a row for each second from 0 to 100, and is "on" from 20 to 70. */
 class CoverageTest {
@@ -107,6 +110,85 @@ class CoverageTest {
 
             assertThat(verdicts(runs.of(contract, rows))).containsExactly(OPEN);
         }
+    }
+
+    @Test
+    void anOptionalPhaseThatGoesBlankIsNotKnown() throws Exception {
+        assertThat(figures(named("", t -> t <= 60 ? "1,1,on" : "99,1,")))
+                .containsExactly("not judged|1.0|0.0|0.6|40.0", "pass|1.0|0.0|0.6|40.0");
+        assertThat(verdicts(named("", t -> t < 20 ? "1,1,on" : t < 60 ? "1,1,off" : "99,1,")))
+                .containsExactly(OPEN, PASS);
+        assertThat(verdicts(named("", t -> t == 30 ? "99,1," : t == 80 ? "1,99," : t < 60 ? "1,1,on" : "1,1,off")))
+                .as("a single empty cell within another phase is harmless")
+                .containsExactly(OPEN, PASS);
+        assertThat(verdicts(named(", transformLogic: \"coalesce(mode, 'none')\"", t -> t <= 60 ? "1,1,on" : "99,1,")))
+                .containsExactly(PASS, PASS);
+    }
+
+    /** Judges a and b in a phase that the file names. */
+    private static Run named(String more, IntFunction<String> cells) throws Exception {
+        String columns =
+                "{name: t, logicalType: number}, {name: a, logicalType: number}, {name: b, logicalType: number},"
+                        + " {name: mode, logicalType: string" + more + "}";
+        DatasetContract contract = Reading.contract(
+                columns,
+                "report: {form: recording-summary, columns: {time: t, phase: mode}}",
+                "limits: [{" + A + ON + "}, {" + B + ON + "}]");
+        return runs.of(contract, "t,a,b,mode\n" + lines(0, 100, cells));
+    }
+
+    private static String lines(int from, int to, IntFunction<String> cells) {
+        return IntStream.rangeClosed(from, to)
+                .mapToObj(t -> t + "," + cells.apply(t) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            [a] * 2                    ; atMost: 100, seconds: 8 ; fail|120.0
+            [a] * 2                    ; atLeast: 0              ; pass|20.0
+            SMOOTH([a], 10)            ; atMost: 54              ; fail|55.0
+            SUM([a])                   ; atMost: 1000            ; fail|1500.0
+            IF([a] > 50, 1, 0)         ; atMost: 0, seconds: 8   ; fail|1.0
+            SUM(IF([a] = -9999, 1, 0)) ; atMost: 0               ; fail|1.0
+            SUM(IF([a] IN (-9999), 1, 0)) ; atMost: 0            ; fail|1.0
+            """)
+    void aFormulaFindsAPlaceholderButDoesNotCalculateWithIt(String formula, String limit, String found)
+            throws Exception {
+        DatasetContract contract = Reading.contract(
+                COLUMNS.replace("[a] * 2", formula),
+                "report: {form: recording-summary, columns: {time: t}}",
+                "limits: [{column: twice, " + limit + "}]");
+        String rows = lines(0, 100, t -> "0,1," + (t == 35 ? -9999 : t >= 30 && t <= 40 ? 60 : 10));
+
+        assertThat(columns(runs.of(contract, "t,rpm,b,a\n" + rows), "verdict", "worst"))
+                .containsExactly(found);
+    }
+
+    @Test
+    void aPlaceholderDecidesNoPhase() throws Exception {
+        assertThat(verdicts(judge(t -> t == 40 ? "40,-9999,77,1\n" : row(t, 1, 1), A + ON, B + ON)))
+                .containsExactly(OPEN, PASS);
+    }
+
+    @Test
+    void theFilesOfAZipDoNotFillEachOthersGapsButMayContinueEachOther() throws Exception {
+        assertThat(zipped(lines(0, 100, t -> t > 98 ? "1,60" : "1,1"), lines(0, 100, t -> t > 40 ? ",2" : "1,2")))
+                .containsExactly("not judged|1.0|0.0|0.4|60.0", "not judged|60.0|99.0|1.0|0.0");
+        assertThat(zipped(lines(0, 50, t -> t > 48 ? "1,60" : "1,1"), lines(51, 100, t -> "1,2")))
+                .containsExactly("pass|1.0|0.0|1.0|0.0", "pass|60.0|49.0|1.0|0.0");
+    }
+
+    private static List<String> zipped(String first, String second) throws IOException {
+        DatasetContract contract = Reading.contract(
+                COLUMNS,
+                "report: {form: recording-summary, columns: {time: t}}",
+                "limits: [{" + A + "}, {" + B + ", seconds: 5}]",
+                "reading: ask");
+        Map<String, byte[]> files =
+                Map.of("1.csv", Reading.utf8("t,a,b\n" + first), "2.csv", Reading.utf8("t,a,b\n" + second));
+        Reading read = Reading.of(contract, Reading.zip(new TreeMap<>(files)), Map.of());
+        return figures(new Run(read.trial().notes(), read.trial().results()));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.UnitRef;
@@ -18,7 +19,6 @@ import io.landfall.engine.history.Decide;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.Step;
-import io.landfall.engine.history.rows.EpochTimes;
 import io.landfall.engine.history.rows.StoredVersionRows;
 import java.io.IOException;
 import java.time.Instant;
@@ -84,7 +84,8 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForm
                 span,
                 FileDates.of(contract(), entry, span),
                 rows.delivery(stored),
-                rows.recorded(stored));
+                rows.recorded(stored),
+                rows.seconds(stored));
     }
 
     String sender(LedgerEntry entry) {
@@ -109,7 +110,7 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForm
                 contract.fileRules().delivery(),
                 DoubtPolicy.of(contract).ofConflict(),
                 DoubtPolicy.of(contract).ofResemblance(),
-                EpochTimes.timeOf(contract),
+                Recording.since1970(contract),
                 TotalRules.of(contract).time(),
                 TotalRules.of(contract).zone());
     }

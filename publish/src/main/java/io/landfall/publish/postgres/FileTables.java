@@ -3,6 +3,7 @@ package io.landfall.publish.postgres;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.verdict.UsualLength;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.sender.Senders;
@@ -28,7 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What the tables {@code files}, {@code _versions} and {@code parameters} list of a dataset. */
+/** What the tables {@code files}, {@code _versions}, {@code _runs} and {@code parameters} list of a dataset. */
 final class FileTables {
     private static final String KEY = "file_id || '-g' || generation";
     private static final String HELD =
@@ -86,7 +87,7 @@ final class FileTables {
             return;
         }
         int[] files = numbers.stream().mapToInt(Integer::intValue).toArray();
-        for (String table : Stream.concat(rowTables.stream(), Stream.of("rejects", "parameters", "_versions"))
+        for (String table : Stream.concat(rowTables.stream(), Stream.of("rejects", "parameters", "_versions", "_runs"))
                 .toList()) {
             queries.update("DELETE FROM landfall." + Queries.quoted(table) + " WHERE _file = ANY (?)", files);
         }
@@ -94,6 +95,17 @@ final class FileTables {
                 "DELETE FROM landfall.files WHERE _file = ANY (?) AND sealed_at >= ?", files, Timestamp.from(kept));
         queries.update(
                 "UPDATE landfall.files SET status = 'expired', rows = 0, rejected = 0 WHERE _file = ANY (?)", files);
+        compareRuns();
+    }
+
+    /** Gives each run the {@link UsualLength} of those that are listed. */
+    private void compareRuns() throws SQLException {
+        queries.update("""
+                WITH own AS (SELECT _file, seconds FROM landfall._runs JOIN landfall.files USING (_file) WHERE dataset = ?),
+                usual AS (SELECT CASE WHEN count(*) >= ? THEN percentile_disc(0.5) WITHIN GROUP (ORDER BY seconds DESC) END FROM own)
+                UPDATE landfall._runs SET usual_seconds = (TABLE usual)
+                WHERE _file IN (SELECT _file FROM own) AND usual_seconds IS DISTINCT FROM (TABLE usual)
+                """, dataset.name(), UsualLength.MIN_RUNS);
     }
 
     /** Lists generations in place of the lines that say that their files have no rows; returns their numbers by key. */
@@ -151,6 +163,7 @@ final class FileTables {
         List<List<?>> files = new ArrayList<>();
         List<List<?>> facts = new ArrayList<>();
         List<List<?>> senders = new ArrayList<>();
+        List<List<?>> runs = new ArrayList<>();
         versions.forEach((number, published) -> {
             Version version = published.version();
             long counting = published.counting().sizeAmong(version.stored().rows());
@@ -166,6 +179,7 @@ final class FileTables {
                     counting,
                     published.ended().encoded(),
                     published.stamp()));
+            version.facts().seconds().ifPresent(seconds -> runs.add(List.of(number, seconds)));
             if (!version.sender().isEmpty()) {
                 senders.add(List.of(
                         number,
@@ -185,6 +199,12 @@ final class FileTables {
         queries.updateEach(
                 "INSERT INTO landfall.parameters VALUES (?, ?, ?) ON CONFLICT (_file, name) DO UPDATE SET value = EXCLUDED.value",
                 senders);
+        if (!runs.isEmpty()) {
+            queries.updateEach(
+                    "INSERT INTO landfall._runs VALUES (?, ?) ON CONFLICT (_file) DO UPDATE SET seconds = EXCLUDED.seconds",
+                    runs);
+            compareRuns();
+        }
     }
 
     /** Lists the newest generation of each. That of a withdrawal can come after the change that ended the rows. */

@@ -23,7 +23,11 @@ public record PublishedVersion(Version version, RowSet ended, String stamp) {
                 version.sender(),
                 dataset.senders().nameOf(version.sender()),
                 version.date(dataset.zone()).toString(),
-                ended.encoded());
+                ended.encoded()
+                        + version.facts()
+                                .seconds()
+                                .map(seconds -> "\n" + seconds)
+                                .orElse(""));
         byte[] hash = Sha256.newDigest().digest(shown.getBytes(StandardCharsets.UTF_8));
         return new PublishedVersion(version, ended, HexFormat.of().formatHex(hash, 0, STAMP_BYTES));
     }

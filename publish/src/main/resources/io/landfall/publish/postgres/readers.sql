@@ -2,7 +2,7 @@
 GRANT USAGE ON SCHEMA landfall TO landfall_reader, landfall_some;
 GRANT SELECT ON ALL TABLES IN SCHEMA landfall TO landfall_reader;
 ALTER DEFAULT PRIVILEGES IN SCHEMA landfall GRANT SELECT ON TABLES TO landfall_reader;
-GRANT SELECT ON landfall.files, landfall.rejects, landfall.parameters, landfall.tables, landfall._versions TO landfall_some;
+GRANT SELECT ON landfall.files, landfall.rejects, landfall.parameters, landfall.tables, landfall._versions, landfall._runs TO landfall_some;
 
 DO $$ BEGIN
   IF NOT EXISTS (SELECT FROM pg_policies WHERE schemaname = 'landfall' AND tablename = 'parameters') THEN

@@ -20,10 +20,21 @@ DO $$ BEGIN
     CREATE POLICY readers ON landfall._versions FOR SELECT USING (_file IN (SELECT _file FROM landfall.files));
     ALTER TABLE landfall._versions ENABLE ROW LEVEL SECURITY;
   END IF;
+  IF to_regclass('landfall._runs') IS NULL THEN
+    CREATE TABLE landfall._runs (
+      _file integer PRIMARY KEY,
+      seconds float8 NOT NULL,
+      usual_seconds float8,
+      much_shorter boolean GENERATED ALWAYS AS (coalesce(2 * seconds < usual_seconds, false)) STORED
+    );
+    CREATE POLICY readers ON landfall._runs FOR SELECT USING (_file IN (SELECT _file FROM landfall.files));
+    ALTER TABLE landfall._runs ENABLE ROW LEVEL SECURITY;
+  END IF;
 END $$;
 
 -- Only releases up to 1.1 list units. If one of them ran in between, it may have moved rows.
 UPDATE landfall._versions SET ended = NULL, stamp = NULL
 WHERE _file IN (SELECT _file FROM landfall.files WHERE dataset IN (SELECT dataset FROM landfall.published));
 DELETE FROM landfall._versions AS listed WHERE NOT EXISTS (SELECT FROM landfall.files WHERE _file = listed._file);
+DELETE FROM landfall._runs AS listed WHERE NOT EXISTS (SELECT FROM landfall._versions WHERE _file = listed._file);
 DELETE FROM landfall.published;

@@ -133,8 +133,9 @@ public final class ChannelCharts {
 
     /** The file and a column of each row, with channels as {@code y0}, {@code y1} and so on. */
     private Dataset<Row> readings(String order, List<String> channels) {
-        Column all = array(
-                channels.stream().map(channel -> col(channel).cast("double")).toArray(Column[]::new));
+        Column all = array(channels.stream()
+                .map(channel -> ReportRows.reading(source, channel).cast("double"))
+                .toArray(Column[]::new));
         Stream<Column> each = IntStream.range(0, channels.size())
                 .mapToObj(i -> col(READINGS).getItem(i).as("y" + i));
         return queries.rows()

@@ -3,6 +3,7 @@ package io.landfall.report.query;
 import static org.apache.spark.sql.functions.broadcast;
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.concat_ws;
+import static org.apache.spark.sql.functions.expr;
 import static org.apache.spark.sql.functions.lit;
 
 import io.landfall.contract.current.KeyRule;
@@ -13,6 +14,7 @@ import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.form.FormFile.Kind;
 import io.landfall.contract.form.FormFile.Role;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.Placeholders;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
@@ -299,7 +301,7 @@ final class ReportRows {
     }
 
     /** Floating-point numbers become decimals, so that sums are exact in whatever order they are made. */
-    private static org.apache.spark.sql.Column value(Column column, Kind kind) {
+    private org.apache.spark.sql.Column value(Column column, Kind kind) {
         if (kind == Kind.TIME) {
             return column.type() instanceof ColumnType.Time
                     ? col(JOINED_TIME)
@@ -307,9 +309,13 @@ final class ReportRows {
                             .map(ElapsedTime::timestamp)
                             .orElseGet(() -> new TimeColumn(column.name(), column.type()).local());
         }
-        return column.type() instanceof ColumnType.Float64
-                ? col(column.name()).try_cast("decimal(27,12)")
-                : col(column.name());
+        org.apache.spark.sql.Column value = kind == Kind.NUMBER ? reading(source, column.name()) : col(column.name());
+        return column.type() instanceof ColumnType.Float64 ? value.try_cast("decimal(27,12)") : value;
+    }
+
+    /** A column of numbers, without the placeholders of a recording. */
+    static org.apache.spark.sql.Column reading(ReportSource source, String name) {
+        return expr(Placeholders.of(source.contract()).without(name, "`" + name.replace("`", "``") + "`", "DOUBLE"));
     }
 
     private static DataType type(Kind kind) {

@@ -200,7 +200,7 @@ final class ReportTables {
                     lit(channel.title()).as("channel"),
                     lit(channel.unit().orElse("")).as("unit"),
                     digits(channel.type()).cast("int").as("digits"),
-                    col(channel.name()).cast("double").as("reading")));
+                    ReportRows.reading(source, channel.name()).cast("double").as("reading")));
         }
         org.apache.spark.sql.Column all = array(readings.toArray(org.apache.spark.sql.Column[]::new));
         if (channels.stream().map(Column::name).anyMatch(source.form().file().columns()::containsKey)) {

@@ -120,7 +120,7 @@ final class RunTables {
     private Dataset<Row> inOrder() {
         Map<String, FormFile.Role> roles = source.form().file().columns();
         Column readings = array(source.channels().stream()
-                .map(channel -> col(channel.name()).cast("double"))
+                .map(channel -> ReportRows.reading(source, channel.name()).cast("double"))
                 .toArray(Column[]::new));
         WindowSpec inFile = Window.partitionBy(CuratedRows.FILE_ID).orderBy("_row");
         WindowSpec soFar = inFile.rowsBetween(Window.unboundedPreceding(), Window.currentRow());

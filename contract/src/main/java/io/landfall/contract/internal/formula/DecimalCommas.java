@@ -41,9 +41,6 @@ final class DecimalCommas {
     private final Set<Integer> open = new HashSet<>();
     private final Set<Integer> ofOpenCalls = new HashSet<>();
 
-    /** The decimal commas that may also be meant to set off a bound, as in {@code МИН([x]*2,255)}. */
-    private final Set<Integer> doubtful = new HashSet<>();
-
     private record Count(int min, int max) {}
 
     DecimalCommas(String formula, List<Token> tokens) {
@@ -93,12 +90,8 @@ final class DecimalCommas {
                 && offsets(commas).stream()
                         .allMatch(offset ->
                                 offsets.contains(offset) || Character.isWhitespace(formula.charAt(offset + 1)));
-        boolean mayClamp = name.matches("MIN|MAX") && inNumbers.stream().anyMatch(this::isBesideBound);
-        if (isComplete && looksDecimal && !mayClamp) {
+        if (isComplete && looksDecimal && inNumbers.stream().noneMatch(comma -> maySeparate(name, comma))) {
             decimal.addAll(offsets);
-            if (name.matches("MIN|MAX")) {
-                offsets.stream().filter(at -> !followsUnlikelyFactor(at)).forEach(doubtful::add);
-            }
         } else if (isComplete || looksDecimal) {
             open.addAll(offsets);
             ofOpenCalls.addAll(
@@ -106,22 +99,14 @@ final class DecimalCommas {
         }
     }
 
-    /** Whether a comma may set off a usual bound: {@code МАКС([x]-5,0)}, {@code МИН([x]/80,1)}, {@code МАКС(0,5-[x])}. */
-    private boolean isBesideBound(int comma) {
-        int at = tokens.get(comma).start();
-        String before = formula.substring(0, at).replaceAll("\\s", "");
-        String after = formula.substring(at + 1).replaceAll("\\s", "");
-        if (followsUnlikelyFactor(at)) {
-            return false;
-        }
-        return after.matches("(1|\\d*0)%?[,)].*")
-                || before.matches(".*[(,]-?\\d+0")
-                || (before.matches(".*[(,]-?[01]") && after.matches("\\d+[-+].*"));
-    }
-
-    /** Whether a separator at this offset would leave a factor of 0 or 1. */
-    private boolean followsUnlikelyFactor(int at) {
-        return formula.substring(0, at).replaceAll("\\s", "").matches(".*[*/][01]");
+    /** Whether a comma may well set off a bound or a summand, as in {@code МАКС([x]-5,2)}. No one multiplies by 0 or 1. */
+    private boolean maySeparate(String function, int comma) {
+        boolean isInFactor = tokens.get(comma - 2).text().matches("[*/]");
+        return function.matches("MIN|MAX")
+                ? !isInFactor || !tokens.get(comma - 1).text().matches("[01]")
+                : function.matches("SUM|AVERAGE")
+                        && !isInFactor
+                        && !tokens.get(comma + 2).text().matches("[*/]");
     }
 
     private static boolean takes(String function, int values) {
@@ -151,15 +136,10 @@ final class DecimalCommas {
                 : Optional.of(new TwoReadings(formula, written(Set.of(), ofOpenCalls), written(open, ofOpenCalls)));
     }
 
-    /** The reading that is not taken, if a decimal comma may be meant as a separator. */
-    Optional<String> withBounds() {
-        return doubtful.isEmpty() ? Optional.empty() : Optional.of(written(Set.of(), doubtful));
-    }
-
     private String written(Set<Integer> points, Set<Integer> spaced) {
         StringBuilder text = new StringBuilder();
         for (int at = 0; at < formula.length(); at++) {
-            if ((decimal.contains(at) && !spaced.contains(at)) || points.contains(at)) {
+            if (decimal.contains(at) || points.contains(at)) {
                 text.append('.');
             } else {
                 text.append(formula.charAt(at)).append(spaced.contains(at) ? " " : "");

@@ -18,27 +18,18 @@ public record TwoReadings(String written, String separated, String decimal) {
                 .filter(both -> Parser.commasOf(both.decimal()).isPresent());
     }
 
-    /** A warning for each of these formulas that has two readings, also where the decimal one is taken. */
+    /** A warning for each of these formulas that has two readings. */
     public static List<Message> warnings(List<String> formulas) {
         return formulas.stream()
-                .flatMap(formula -> of(formula).map(TwoReadings::warning).or(() -> decimalWarning(formula)).stream())
+                .flatMap(formula -> of(formula).map(TwoReadings::warning).stream())
                 .toList();
-    }
-
-    private static Optional<Message> decimalWarning(String formula) {
-        return Parser.commasOf(formula)
-                .flatMap(commas -> commas.withBounds().map(other -> message(formula, commas.withPoints(), other)));
     }
 
     /** Which reading is taken, and how to write each. */
     public Message warning() {
-        return message(written, separated, decimal);
-    }
-
-    private static Message message(String written, String taken, String other) {
         return Message.of("formula.two-readings")
                 .with("formula", written)
-                .with("taken", taken)
-                .with("other", other);
+                .with("taken", separated)
+                .with("other", decimal);
     }
 }

@@ -85,17 +85,19 @@ public record Version(
      * @param date what it is "as of"; empty if the time of modification stands for it
      * @param delivery its values in the columns of {@code landfall.delivery}
      * @param recorded the times in UTC of a run that counts them since 1970; files are not compared by them
+     * @param seconds from the earliest to the latest time of a run; 1.2 did not note it
      */
     public record Facts(
             String sender,
             Optional<Span> span,
             Optional<LocalDateTime> date,
             Optional<DeliveryValues> delivery,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Span> recorded) {
-        /** Of a file that counts no time since 1970. */
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Span> recorded,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Double> seconds) {
+        /** Of a file that is no run. */
         public Facts(
                 String sender, Optional<Span> span, Optional<LocalDateTime> date, Optional<DeliveryValues> delivery) {
-            this(sender, span, date, delivery, Optional.empty());
+            this(sender, span, date, delivery, Optional.empty(), Optional.empty());
         }
 
         public static Facts ofSender(String sender) {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The stored values that limits and figures take for no reading.
+ * The stored values that formulas, limits, figures and charts take for no reading.
  *
  * @param written as loggers write them
  * @param steps those of the contract, which scale them like any reading
@@ -39,6 +39,12 @@ public record Placeholders(List<Double> written, List<PreprocessStep> steps) {
                 .distinct()
                 .map(number -> "CAST('" + number + "' AS " + doubleType + ")")
                 .collect(Collectors.joining(", ", "(" + value + " IN (", "))"));
+    }
+
+    /** An SQL term for the numbers of a column, in their own type, that is empty for a placeholder. */
+    public String without(String column, String value, String doubleType) {
+        String isOne = sql(column, "CAST(" + value + " AS " + doubleType + ")", doubleType);
+        return written.isEmpty() ? value : "(CASE WHEN NOT " + isOne + " THEN " + value + " END)";
     }
 
     /** Each step is exact and rounds once, as it does for stored values. */

@@ -12,6 +12,7 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,6 +26,9 @@ public final class Units {
 
     private static final JsonNode QUANTITIES = Json.read(TABLE.getBytes(StandardCharsets.UTF_8), JsonNode.class);
     private static final Pattern PUNCTUATION = Pattern.compile("[\\s.·*^-]");
+
+    /** Symbols that mean another unit in another case: mPa is not MPa, and nm is no nautical mile. */
+    private static final Pattern CASE_MATTERS = Pattern.compile("[mм]\\p{Lu}\\p{Ll}?|M[VAm]|М[ВАм]|nm");
 
     private Units() {}
 
@@ -60,13 +64,23 @@ public final class Units {
         return new Conversion(factor, offset, divisor);
     }
 
+    /** Another case counts if it leaves one unit: KPA is kPa, but mw may be mW or MW. */
     private static Stream<JsonNode> named(JsonNode units, String spelling) {
-        return units.valueStream()
-                .filter(unit ->
-                        List.of(plain(unit.path(0).asText()).split("\\|", -1)).contains(plain(spelling)));
+        String written = plain(spelling);
+        List<JsonNode> found = spelled(units, written::equals);
+        if (found.isEmpty() && !CASE_MATTERS.matcher(written).matches()) {
+            found = spelled(units, written::equalsIgnoreCase);
+        }
+        return found.size() == 1 ? found.stream() : Stream.empty();
     }
 
-    /** Case is kept: mW is not MW. */
+    private static List<JsonNode> spelled(JsonNode units, Predicate<String> isMeant) {
+        return units.valueStream()
+                .filter(unit ->
+                        Stream.of(plain(unit.path(0).asText()).split("\\|", -1)).anyMatch(isMeant))
+                .toList();
+    }
+
     private static String plain(String text) {
         return PUNCTUATION
                 .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))

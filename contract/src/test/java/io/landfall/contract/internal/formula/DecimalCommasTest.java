@@ -13,8 +13,8 @@ class DecimalCommasTest {
             МАКС([x]*1,5)                 | MAX([x]*1.5)
             МАКС([x]*1,1)                 | MAX([x]*1.1)
             МАКС([x]*0,50)                | MAX([x]*0.50)
-            МАКС([x]-2,5)                 | MAX([x]-2.5)
-            мин(0,125*[x]+2,5, [y])       | MIN(0.125*[x]+2.5, [y])
+            СРЗНАЧ([x]/3,6)               | AVERAGE([x]/3.6)
+            мин([x]*0,125, [y])           | MIN([x]*0.125, [y])
             ЕСЛИ([x]>1,5, КОРЕНЬ(2,5), 0) | IF([x]>1.5, SQRT(2.5), 0)
             ОКРУГЛ(ABS([x]*1,5), 2)       | ROUND(ABS([x]*1.5), 2)
             MAX(([x]*1,5), 2)             | MAX([x]*1.5, 2)
@@ -40,33 +40,22 @@ class DecimalCommasTest {
             LOG([x]*2,5)         | LOG([x]*2, 5)         | LOG([x]*2.5)
             ОКРУГЛ([x]/3,2)      | ОКРУГЛ([x]/3, 2)      | ОКРУГЛ([x]/3.2)
             МАКС([x]-5,0)        | МАКС([x]-5, 0)        | МАКС([x]-5.0)
+            МАКС([x]-5,2)        | МАКС([x]-5, 2)        | МАКС([x]-5.2)
+            СУММ([x]+1,2)        | СУММ([x]+1, 2)        | СУММ([x]+1.2)
+            МИН([x]*2,255)       | МИН([x]*2, 255)       | МИН([x]*2.255)
             МАКС(0,5-[x])        | МАКС(0, 5-[x])        | МАКС(0.5-[x])
             МИН([x]/80,1)        | МИН([x]/80, 1)        | МИН([x]/80.1)
             МИН([x]*2,100)       | МИН([x]*2, 100)       | МИН([x]*2.100)
             МИН(100,2*[x])       | МИН(100, 2*[x])       | МИН(100.2*[x])
             МАКС([x]*1,5,2)      | МАКС([x]*1, 5, 2)     | МАКС([x]*1.5, 2)
             МАКС([x]*1.2-5,0)    | МАКС([x]*1.2-5, 0)    | МАКС([x]*1.2-5.0)
-            МИН(1,5*LOG([x]*2,5))| МИН(1.5*LOG([x]*2, 5))| МИН(1.5*LOG([x]*2.5))
+            СУММ(1,5*LOG([x]*2,5))| СУММ(1.5*LOG([x]*2, 5))| СУММ(1.5*LOG([x]*2.5))
             """)
     void keepsTheSeparatorAndOffersBothReadings(String written, String separated, String decimal) {
         assertThat(TwoReadings.of(written)).contains(new TwoReadings(written, separated, decimal));
         assertThat(shape(Parser.parse(written))).isEqualTo(shape(Parser.parse(separated)));
         assertThat(TwoReadings.warnings(List.of(separated, decimal, written + "+")))
                 .isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            МАКС([x]-5,2)     | МАКС([x]-5.2)     | МАКС([x]-5, 2)
-            МИН([x]*2,255)    | МИН([x]*2.255)    | МИН([x]*2, 255)
-            МАКС([x]*1,5-5,2) | МАКС([x]*1.5-5.2) | МАКС([x]*1.5-5, 2)
-            """)
-    void warnsOfADecimalCommaThatMaySetOffABound(String written, String taken, String other) {
-        assertThat(shape(Parser.parse(written))).isEqualTo(shape(Parser.parse(taken)));
-        assertThat(TwoReadings.warnings(List.of(written, taken, other, "МАКС([x]*1,5)")))
-                .singleElement()
-                .satisfies(
-                        warning -> assertThat(warning.english()).contains("calculated as " + taken, "else " + other));
     }
 
     private static String shape(Node node) {

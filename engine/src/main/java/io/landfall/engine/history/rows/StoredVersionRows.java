@@ -6,6 +6,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.TotalRules;
@@ -22,6 +23,7 @@ import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Selection;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -45,7 +47,7 @@ public final class StoredVersionRows implements VersionRows {
     private static final long MAX_PREVIEWED_VALUES = 1_000_000;
 
     private final DatasetContract contract;
-    private final Optional<TimeBase.Elapsed> epoch;
+    private final Optional<TimeBase> runTime;
     private final RowShape shape;
     private final StoredBlocks blocks;
     private final Comparisons comparisons;
@@ -61,7 +63,7 @@ public final class StoredVersionRows implements VersionRows {
 
     StoredVersionRows(Hdfs hdfs, Rules rules, long memory) {
         this.contract = rules.contract();
-        this.epoch = EpochTimes.timeOf(contract);
+        this.runTime = Recording.of(contract).map(Recording::time);
         this.shape = new RowShape(rules);
         this.blocks = new StoredBlocks(hdfs, shape, memory);
         this.comparisons = new Comparisons(shape, blocks, memory);
@@ -112,12 +114,26 @@ public final class StoredVersionRows implements VersionRows {
 
     /** See {@link Version.Facts#recorded}. Only for such a run it reads the rows. */
     public Optional<Span> recorded(Version.Stored stored) throws IOException {
-        if (epoch.isEmpty()) {
-            return Optional.empty();
+        return runTime.orElse(null) instanceof TimeBase.Elapsed time && time.since1970()
+                ? times(stored, time)
+                : Optional.empty();
+    }
+
+    /** See {@link Version.Facts#seconds}. */
+    public Optional<Double> seconds(Version.Stored stored) throws IOException {
+        return runTime.isEmpty()
+                ? Optional.empty()
+                : times(stored, runTime.get())
+                        .map(span -> Duration.between(span.first(), span.last()))
+                        .map(length -> ((double) length.toSeconds() * 1e9 + length.toNanosPart()) / 1e9);
+    }
+
+    private Optional<Span> times(Version.Stored stored, TimeBase time) throws IOException {
+        if (time instanceof TimeBase.Timestamp && contract.overview().time().equals(Optional.of(time.column()))) {
+            return span(stored); // known without reading the rows
         }
-        TimeBase.Elapsed time = epoch.get();
-        EpochTimes times = new EpochTimes(time.unit());
-        blocks.each(stored, block -> times.add(shape.cells(block, time.column())));
+        RunTimes times = new RunTimes(shape, time);
+        blocks.each(stored, times::add);
         return times.span();
     }
 

@@ -59,7 +59,7 @@ public final class FieldUnits {
         for (int index : missing) {
             Column column = contract.columns().get(index);
             Heading own = Heading.of(column.source());
-            String name = own.unit().equals(unitOf(column)) ? own.name() : HeaderKey.of(column.source());
+            String name = own.unit().equalsIgnoreCase(unitOf(column)) ? own.name() : HeaderKey.of(column.source());
             for (int field : fields.getOrDefault(name, List.of())) {
                 if (columnOfField[field] < 0
                         && offers(column, Heading.of(frame.names().get(field)).unit(), false)

@@ -71,6 +71,20 @@ final class Columns {
         return term;
     }
 
+    /** The same with empty cells for the placeholders of a recorded channel. */
+    Term measured(String column) {
+        Term term = get(column);
+        Scope scope = file.scope();
+        if (!scope.isRecording()
+                || !term.isNumber()
+                || scope.types().containsKey(column)
+                || scope.time().filter(time -> decides(column, time)).isPresent()) {
+            return term;
+        }
+        String reading = scope.placeholders().without(column, term.sql(), Term.DOUBLE);
+        return stages.add(new Term(reading, term.type()), column);
+    }
+
     private Term read(String column) {
         if (!stages.has(column)) {
             throw new FormulaException(Message.of("formula.not-available")
@@ -82,7 +96,7 @@ final class Columns {
     private Term computed(String column, String formula) {
         try {
             Node whole = Parser.parse(formula);
-            Translation translation = new Translation(this, column, false);
+            Translation translation = new Translation(this, column, false, false);
             Term wanted = file.isPreviewOf(column)
                     ? file.infer(whole, translation.zone(whole).local(translation.any(whole)))
                     : new Term(
@@ -118,7 +132,7 @@ final class Columns {
     /** A formula that is true or false. With {@code holds}, each channel keeps its last reading until the next one. */
     Term condition(String subject, String formula, boolean holds) {
         try {
-            return stages.add(new Translation(this, subject, holds).condition(Parser.parse(formula)), subject);
+            return stages.add(new Translation(this, subject, holds, false).condition(Parser.parse(formula)), subject);
         } catch (FormulaException e) {
             throw e.in(subject, formula);
         }

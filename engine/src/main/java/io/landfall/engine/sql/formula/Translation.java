@@ -25,8 +25,9 @@ import java.util.stream.Stream;
  *
  * @param subject whose formula it is
  * @param holds whether a channel keeps its last reading until the next one
+ * @param compares whether a placeholder stays a number, so that {@code IF([x] < -9000, 0, [x])} finds it
  */
-record Translation(Columns columns, String subject, boolean holds) {
+record Translation(Columns columns, String subject, boolean holds, boolean compares) {
     private static final Term NUMBER = Term.EMPTY.as(Term.DOUBLE);
     private static final Term TEXT = Term.EMPTY.as(Term.TEXT);
     private static final String DAY_MICROS = "864e8";
@@ -110,7 +111,7 @@ record Translation(Columns columns, String subject, boolean holds) {
     }
 
     Translation withoutHolding() {
-        return new Translation(columns, subject, false);
+        return new Translation(columns, subject, false, false);
     }
 
     Term held(Term term) {
@@ -146,7 +147,8 @@ record Translation(Columns columns, String subject, boolean holds) {
 
     private Term column(String written) {
         FormulaNames names = columns.file().scope().names();
-        return held(columns.get(names.only(written).orElseThrow(() -> names.ambiguous(written, names.find(written)))));
+        String name = names.only(written).orElseThrow(() -> names.ambiguous(written, names.find(written)));
+        return held(compares ? columns.get(name) : columns.measured(name));
     }
 
     private Term parameter(String name, Term model) {
@@ -238,7 +240,7 @@ record Translation(Columns columns, String subject, boolean holds) {
     }
 
     private Term comparison(Node node) {
-        List<Term> sides = alike(node.parts());
+        List<Term> sides = new Translation(columns, subject, holds, true).alike(node.parts());
         String sign = node.text();
         boolean isEquality = sign.equals("=") || sign.equals("<>");
         BigDecimal tolerance = BigDecimal.ZERO;

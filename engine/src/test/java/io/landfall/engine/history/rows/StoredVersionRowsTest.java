@@ -44,6 +44,7 @@ import org.apache.hadoop.hdfs.BlockMissingException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StoredVersionRowsTest {
@@ -355,6 +356,22 @@ class StoredVersionRowsTest {
         assertThat(recorded(DECIMAL, "s since 1970", ".00")).contains(span);
         assertThat(recorded(INTEGER, "ns since 1970", "000000000")).contains(span);
         assertThat(recorded(INTEGER, "s", "")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            integer, customProperties: [{property: landfall.unit, value: ms}] | -500 | 1000 | 1.5
+            number    | 0.1                 | 119.9               | 119.8
+            time      | 23:59:30            | 00:00:10            | 40
+            timestamp | 2026-01-01T10:00:00 | 2026-01-01T11:00:01 | 3601
+            date      | 2026-01-01          | 2026-01-03          | 172800
+            """)
+    void findsHowLongARunLasted(String type, String first, String last, double seconds) throws IOException {
+        DatasetContract runs = contract(
+                INTEGER, "logicalType: " + type, DOUBLE, "report: {form: recording-summary, columns: {time: day}}");
+        Version run = data.add(runs, "1," + first + ",,1", "2,,,1", "3," + last + ",,1");
+
+        assertThat(data.warm(runs).seconds(run.stored())).contains(seconds);
     }
 
     private Optional<Span> recorded(String type, String unit, String digits) throws IOException {
