@@ -32,7 +32,7 @@
     <h2>${texts.get("outdated.why")}</h2>
     <ul>
       @for(var change : changes.stream().limit(maxFiles).toList())
-        <li><a href="/files/${change.key()}"><bdi>${change.name()}</bdi></a> ${texts.get("outdated." + change.kind(), change.replacedBy())}</li>
+        <li>@if(change.key().isEmpty())<bdi>${change.name()}</bdi>@else<a href="/files/${change.key()}"><bdi>${change.name()}</bdi></a>@endif ${texts.get("outdated." + change.kind(), change.replacedBy())}</li>
       @endfor
       @if(changes.size() > maxFiles)<li>${texts.get("outdated.more", changes.size() - maxFiles)}</li>@endif
     </ul>

@@ -10,10 +10,13 @@ import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -59,6 +62,7 @@ class OutdatedReportsTest {
     private FileRef south;
     private FileRef february;
     private boolean namesChanges = true;
+    private Optional<OtherRows> otherRows = Optional.empty();
 
     @BeforeEach
     void start() throws Exception {
@@ -116,6 +120,38 @@ class OutdatedReportsTest {
 
         seal(next(other), "2026-01-15");
         assertThat(changes("r2")).contains("february.csv was corrected");
+    }
+
+    @Test
+    void marksAReportWhoseOtherDatasetChangesInItsDays() throws Exception {
+        sealPlan(1, "january.csv", "2026-01-10");
+        Days days = new Days(LocalDate.of(2026, 1, 1), LocalDate.of(2026, 1, 31));
+        DatasetState plan = offices.lone.job.history("plan").state;
+        otherRows = Optional.of(new OtherRows(
+                "plan", "The plan", plan.number(), "", days.first(), days.last(), OtherRows.counted(plan, days)));
+        report("r1", JANUARY, List.of(north, south), true, "Total 1");
+
+        sealPlan(1, "march.csv", "2026-03-10");
+        assertThat(page("/reports")).doesNotContain(MARK);
+
+        sealPlan(2, "january.csv", "2026-01-10");
+        assertThat(page("/reports")).containsOnlyOnce(MARK).contains("/reports/r1/again");
+        assertThat(changes("r1")).contains("The plan has changed").doesNotContain("january.csv");
+    }
+
+    private void sealPlan(int generation, String name, String day) throws IOException {
+        FileRef file = new FileRef("plan", FileRef.idOf("plan", name), generation, name);
+        Version.Facts facts =
+                new Version.Facts("", effect(day).slices().get(0).span(), Optional.empty(), Optional.empty());
+        offices.lone
+                .job
+                .history("plan")
+                .seal(
+                        TestHistory.entry(file, "", 1, offices.lone.clock.instant())
+                                .build(),
+                        facts,
+                        effect(day));
+        offices.lone.bot.parts.histories.refresh("plan");
     }
 
     @Test
@@ -327,6 +363,7 @@ class OutdatedReportsTest {
                         hasCoverage && namesChanges ? history().state.number() : 0,
                         "files",
                         files.stream().map(file -> Map.of("key", file.key())).toList())));
+        otherRows.ifPresent(rows -> record.put("others", List.of(rows)));
         if (hasCoverage) {
             record.put(
                     "coverage",

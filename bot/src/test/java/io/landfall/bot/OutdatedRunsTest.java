@@ -77,7 +77,13 @@ class OutdatedRunsTest {
         Set<String> read =
                 Set.of(seal("a.csv", 1, "10.01.2026", added).versions().get(0).id());
         Outdating january = new Outdating(
-                new ReportBasis(Optional.of(1L), read, RunDate.COLUMN, Optional.of(LocalDate.of(2026, 1, 1)), Set.of()),
+                new ReportBasis(
+                        Optional.of(1L),
+                        read,
+                        RunDate.COLUMN,
+                        Optional.of(LocalDate.of(2026, 1, 1)),
+                        Set.of(),
+                        Optional.empty()),
                 LocalDate.of(2026, 1, 31),
                 true,
                 true);
@@ -117,7 +123,13 @@ class OutdatedRunsTest {
     private static Outdating month(int number) {
         YearMonth month = YearMonth.of(2026, number);
         return new Outdating(
-                new ReportBasis(Optional.of(0L), Set.of(), RunDate.COLUMN, Optional.of(month.atDay(1)), Set.of()),
+                new ReportBasis(
+                        Optional.of(0L),
+                        Set.of(),
+                        RunDate.COLUMN,
+                        Optional.of(month.atDay(1)),
+                        Set.of(),
+                        Optional.empty()),
                 month.atEndOfMonth(),
                 true,
                 true);

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.FormFolder;
+import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.OtherRows;
+import io.landfall.contract.internal.total.ReportBasis;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -16,6 +19,8 @@ import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.report.job.OpenForm;
+import io.landfall.report.job.ReportOutcome;
+import io.landfall.report.job.ReportScope;
 import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.ledger.FollowedDataset;
 import io.landfall.report.ledger.HadoopFiles;
@@ -28,6 +33,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -41,6 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ReportFiguresTest {
+    private static final Days MARCH = new Days(LocalDate.of(2026, 3, 1), LocalDate.of(2026, 3, 31));
+
     @TempDir
     private Path folder;
 
@@ -79,7 +87,7 @@ class ReportFiguresTest {
             history.warehouse().seal(file, new RowCounts(2, 2, 0, 0), Map.of(), part);
         }
         DatasetContract contract = history.apply(TestHistory.CONTRACT);
-        FormQueries queries = queries(contract, new Days(LocalDate.of(2026, 3, 1), LocalDate.of(2026, 3, 31)));
+        FormQueries queries = queries(contract, MARCH);
         List<Figure> figures = Stream.of("SUM([Quantity]) / SUM([The plan]![goal])", "SUM([Price])", "[Item]")
                 .map(formula -> Figure.parse(formula, contract, queries.datasets()))
                 .toList();
@@ -93,6 +101,73 @@ class ReportFiguresTest {
                                 Value.of(new BigDecimal("0.5")),
                                 new Value.Missing(Message.of("figure.too-large")),
                                 new Value.Text("tea")));
+    }
+
+    @Test
+    void aReportOfAnEarlierChangeReadsTheOtherDatasetAsItWas() throws IOException {
+        TestHistory stock = new TestHistory(folder, TestHistory.CONTRACT);
+        String yaml = TestHistory.CONTRACT.replace("id: stock", "id: plan").replace("name: Stock", "name: Plan");
+        TestHistory plan = new TestHistory(folder, "plan", yaml);
+        putInForce(plan, 1, yaml);
+        plan.accept("a.csv", 1, "North", "2026-03-01T12:00", "'tea', 1, 1");
+        stock.accept("1.csv", 1, "North", "2026-03-01T12:00", "'tea', 5, 1");
+        stock.accept("2.csv", 1, "North", "2026-03-02T12:00", "'tea', 5, 1");
+        plan.passDay();
+        plan.accept("b.csv", 1, "North", "2026-03-02T12:00", "'tea', 20, 1");
+        Path form = folder.resolve("forms/own");
+        TestWarehouse.form(
+                form,
+                "columns: {time: {type: time}}",
+                "SELECT CAST(figure1 AS INT) AS number FROM plan_rows WHERE kind = 'total'");
+        Files.write(
+                form.resolve("plan.json"),
+                Json.bytes(new ReportPlan(
+                        "Plan",
+                        "en",
+                        List.of("item"),
+                        List.of(ReportPlan.Figure.of("Plan", "SUM([plan]![Quantity])")),
+                        ReportPlan.Chart.NONE)));
+        assertThat(report(stock, Optional.empty())).startsWith("21");
+        OtherRows read;
+        try (Stream<Path> all = Files.walk(folder)) {
+            Path record = all.filter(path -> path.getFileName().toString().matches("stock_.*json"))
+                    .findFirst()
+                    .orElseThrow();
+            read = ReportBasis.of(Json.mapper().readTree(record.toFile()))
+                    .flatMap(ReportBasis::others)
+                    .orElseThrow()
+                    .get(0);
+        }
+
+        plan.accept("c.csv", 1, "North", "2026-03-03T12:00", "'tea', 300, 1");
+        putInForce(plan, 2, yaml.replace("category: item", "category: item, last: [quantity]"));
+
+        assertThat(read)
+                .extracting(OtherRows::change, OtherRows::first, OtherRows::last)
+                .containsExactly(2L, MARCH.first(), MARCH.last());
+        assertThat(read.versions()).hasSize(2);
+        assertThat(report(stock, Optional.of(2L)))
+                .as("as the report of that change")
+                .startsWith("21");
+        assertThat(report(stock, Optional.of(1L)))
+                .as("as of the time of that change")
+                .startsWith("1");
+    }
+
+    private static void putInForce(TestHistory plan, int number, String yaml) throws IOException {
+        Map<String, String> contracts = Map.of("plan", plan.apply(yaml).sha256());
+        plan.write(
+                Layout.contractSet(number),
+                Json.bytes(new ContractSet(number, Instant.EPOCH, "test", List.of(), contracts, Optional.empty())));
+    }
+
+    private List<String> report(TestHistory stock, Optional<Long> change) throws IOException {
+        Extent march = new Extent(Optional.of(MARCH.first()), Optional.of(MARCH.last()), Optional.empty(), 1);
+        ReportOutcome outcome = stock.warehouse()
+                .job(TestSpark.SPARK, folder, folder.resolve("forms"), folder)
+                .run(new ReportScope.PeriodReport("stock", march, "c" + change.orElse(0L), Optional.of("own"), change));
+        assertThat(outcome).isInstanceOf(ReportOutcome.Ready.class);
+        return DocumentTexts.docx(DocumentTexts.of(folder, (ReportOutcome.Ready) outcome, "docx"));
     }
 
     private FormQueries queries(DatasetContract contract, Days days) {

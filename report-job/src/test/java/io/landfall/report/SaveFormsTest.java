@@ -19,6 +19,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.store.ContractSet;
+import io.landfall.report.job.ReportOutcome;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.Extent;
@@ -201,6 +202,27 @@ class SaveFormsTest {
                         "1. South|small|453.75|20.00",
                         "2. North|large|1,200.03|70.00",
                         "All together|large|901.52|90.00");
+    }
+
+    @Test
+    void aSavedPlanKeepsAGroupThatIsNoLongerOfferedWhileItsColumnExists() throws IOException {
+        ReportPlan plan = new ReportPlan(
+                "Rows",
+                "en",
+                List.of("_sender", "product"),
+                List.of(new Figure(Aggregate.COUNT, "")),
+                ReportPlan.Chart.NONE);
+        execute(FORM.with(Argument.PLAN, Json.text(plan)));
+
+        sales.contract(OfficeSales.CONTRACT.replaceAll(".*landfall.senders.*\n", ""));
+        assertThat(report("mine")).containsSequence("North|3", "Tea|2", "Jam|1");
+        refused(FORM.with(Argument.PLAN, Json.text(plan)), "_sender");
+
+        sales.contract(OfficeSales.CONTRACT.replaceAll(".*product.*\n", ""));
+        assertThat(sales.job().run(new ReportScope.PeriodReport("sales", Extent.ALL, "gone", Optional.of("mine"))))
+                .isInstanceOf(ReportOutcome.Refused.class)
+                .asString()
+                .contains("product");
     }
 
     private static Request across(ReportPlan.Filter filter) {

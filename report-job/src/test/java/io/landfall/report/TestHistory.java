@@ -22,6 +22,7 @@ import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -54,14 +55,21 @@ final class TestHistory {
             """;
 
     private final Path folder;
+    private final String dataset;
     private final TestWarehouse warehouse;
     private DatasetContract contract;
     private long number;
+    private Instant now = Instant.EPOCH;
     private int rejected;
     private UnaryOperator<LedgerEntry.Builder> amendment = UnaryOperator.identity();
 
     TestHistory(Path folder, String yaml) throws IOException {
+        this(folder, "stock", yaml);
+    }
+
+    TestHistory(Path folder, String dataset, String yaml) throws IOException {
         this.folder = folder;
+        this.dataset = dataset;
         this.warehouse = new TestWarehouse(folder.resolve("hdfs"));
         write(HistoryLayout.IN_FORCE, new byte[0]);
         this.contract = apply(yaml);
@@ -73,15 +81,20 @@ final class TestHistory {
     }
 
     DatasetContract apply(String yaml) throws IOException {
-        byte[] document = ContractReader.complete(Files.writeString(folder.resolve("stock.odcs.yaml"), yaml));
-        contract = ContractReader.read("stock.odcs.yaml", document);
-        write(Layout.contract("stock", contract.sha256()), document);
+        byte[] document = ContractReader.complete(Files.writeString(folder.resolve(dataset + ".odcs.yaml"), yaml));
+        contract = ContractReader.read(dataset + ".odcs.yaml", document);
+        write(Layout.contract(dataset, contract.sha256()), document);
         return contract;
     }
 
     /** Each later file has so many rejected rows. */
     void reject(int rows) {
         rejected = rows;
+    }
+
+    /** Later changes are made a day later. */
+    void passDay() {
+        now = now.plus(Duration.ofDays(1));
     }
 
     /** Adds to the entry of each later file. */
@@ -96,7 +109,7 @@ final class TestHistory {
     /** Accepts rows of item, quantity and price that were booked at a time in Moscow, and ordered in January. */
     Version accept(String name, int generation, String sender, String time, String... rows) throws IOException {
         return accept(
-                TestWarehouse.file("stock", name, generation),
+                TestWarehouse.file(dataset, name, generation),
                 sender,
                 LocalDateTime.parse(time),
                 rows.length,
@@ -139,10 +152,10 @@ final class TestHistory {
     Version commit(Version version, RowSet ended, Effect.Slice effect) throws IOException {
         number++;
         write(
-                HistoryLayout.change("stock", number),
+                HistoryLayout.change(dataset, number),
                 Json.bytes(new Change(
                         number,
-                        new Change.Cause(Change.Kind.ARRIVAL, "", Instant.EPOCH, "", Message.NONE, 0),
+                        new Change.Cause(Change.Kind.ARRIVAL, "", now, "", Message.NONE, 0),
                         contract.sha256(),
                         List.of(),
                         List.of(version),

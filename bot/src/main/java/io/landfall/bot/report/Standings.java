@@ -5,9 +5,11 @@ import io.landfall.bot.dataset.Histories;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.internal.total.Outdating;
 import io.landfall.contract.internal.total.PeriodCommands;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +36,15 @@ final class Standings {
         if (request(made).find(Argument.CHANGE).isPresent()) {
             return new Standing(made, List.of(), request(made), Optional.empty(), copy(made));
         }
-        List<Outdating.Cause> changes =
-                reports.causes(transaction, report).or(() -> byState(made)).orElse(List.of());
+        List<Outdating.Cause> changes = new ArrayList<>(
+                reports.causes(transaction, report).or(() -> byState(made)).orElse(List.of()));
+        for (OtherRows other : reports.outdating(transaction, report)
+                .flatMap(known -> known.basis().others())
+                .orElse(List.of())) {
+            if (histories.read(other.dataset(), other::differFrom).orElse(false)) {
+                changes.add(new Outdating.Cause(Outdating.Kind.OTHER_DATASET, "", other.title(), ""));
+            }
+        }
         Request again = changes.stream()
                 .filter(change -> change.kind() == Outdating.Kind.REPLACED
                         && request(made)

@@ -13,7 +13,6 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,13 +139,7 @@ record PublishedRows(
     @Override
     public List<List<String>> select(String sql) {
         try {
-            return published.queries().rows(sql, row -> {
-                List<String> values = new ArrayList<>();
-                for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-                    values.add(Objects.requireNonNullElse(row.getString(i), ""));
-                }
-                return values;
-            });
+            return published.queries().rows(sql, Queries::texts);
         } catch (SQLException e) {
             throw new DatabaseException(
                     "the figures of " + rules().contract().dataset() + " can't be read: " + e.getMessage(), e);

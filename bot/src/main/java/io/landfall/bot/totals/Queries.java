@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Asks one connection. */
 public record Queries(Connection connection) {
@@ -23,5 +24,14 @@ public record Queries(Connection connection) {
                 return rows;
             }
         }
+    }
+
+    /** All values of a row; NULL is the empty text. */
+    static List<String> texts(ResultSet row) throws SQLException {
+        List<String> values = new ArrayList<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            values.add(Objects.requireNonNullElse(row.getString(i), ""));
+        }
+        return values;
     }
 }

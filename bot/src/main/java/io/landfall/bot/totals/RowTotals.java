@@ -2,8 +2,8 @@ package io.landfall.bot.totals;
 
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.internal.history.Span;
-import io.landfall.contract.internal.total.CountedTimes;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.PartQuery;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
@@ -18,28 +18,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds up one number of some rows in PostgreSQL. All totals of the page and of receipts come from here. */
 public final class RowTotals {
 
-    private static final String CELLS = """
+    private static final String WITH_FILES = """
             SELECT cells.*, coalesce(file_id, '') AS file_id, coalesce(sender.value, '') AS sender,
                    coalesce(arrived_at, sealed_at, now()) AS arrived, rejected
-            FROM (SELECT _file, unit, count(*) AS all_rows, min(t) AS first, max(t) AS last, %s AS as_of, %s
-                  FROM (SELECT *, %s AS counts FROM (SELECT *, date_trunc('%s', t) AS period FROM (%s) AS chosen) AS dated) AS marked
-                  GROUP BY _file, period, unit) AS cells
+            FROM (%s) AS cells (_file)
             LEFT JOIN landfall.files USING (_file)
             LEFT JOIN landfall.parameters sender ON sender._file = cells._file AND sender.name = ?""";
-    private static final String GROUPS = """
-            SELECT label, 0 AS as_of, %s FROM (SELECT *, true AS counts FROM (%s) AS chosen) AS marked
-            WHERE unit = ANY (?) GROUP BY 1
-            ORDER BY abs(coalesce(sum(n * w) / nullif(sum(w) FILTER (WHERE n IS NOT NULL), 0), sum(n))) DESC NULLS LAST, 1 LIMIT ?""";
-    private static final CountedTimes TIMES = new CountedTimes("n", "t", "_file, period, unit");
 
     private final PublishedTable table;
     private final String condition;
@@ -87,22 +78,24 @@ public final class RowTotals {
     /** Adds up by file, period and unit. */
     public Summed byPeriod(ChronoUnit period) throws SQLException {
         TotalRules rules = table.rules();
-        String counts = TIMES.counts(measure.summary());
-        List<Object> arguments = new ArrayList<>();
-        if (rules.form().isPresent() && !rules.takesOneTime(measure)) {
-            counts = "CASE WHEN unit = ANY (?) THEN " + TIMES.counts(Measure.Summary.FIRST)
-                    + " WHEN unit = ANY (?) THEN " + TIMES.counts(Measure.Summary.LAST) + " ELSE true END";
-            arguments.add(spellings(line -> rules.takesFirst(measure, line)));
-            arguments.add(spellings(line -> rules.takesLast(measure, line)));
+        String dated = time.orElse("NULL::timestamp");
+        String order = rules.form().isPresent() || rules.takesOneTime(measure) ? micros(dated) : "";
+        List<PartQuery.Input> inputs = new ArrayList<>();
+        inputs.add(new PartQuery.Input(Measure.Summary.NONE, "", "", "1", "", "", dated));
+        inputs.add(input(measure.summary(), order));
+        if (hasRulesOfLines()) {
+            inputs.add(input(Measure.Summary.FIRST, order));
+            inputs.add(input(Measure.Summary.LAST, order));
         }
-        arguments.add(Senders.PARAMETER);
-        String sql = CELLS.formatted(
-                micros("max(t) FILTER (WHERE counts)"), aggregates(), counts, period.name(), chosen("''", "true"));
-        return new Summed(rules, measure, units, refusal, table.queries().rows(sql, this::cell, arguments.toArray()));
+        PartQuery query =
+                new PartQuery(List.of("_file", unit(), "date_trunc('" + period.name() + "', " + dated + ")"), inputs);
+        String sql = WITH_FILES.formatted(query.sql(table.name() + " WHERE " + condition));
+        return new Summed(
+                rules, measure, units, refusal, table.queries().rows(sql, row -> cell(query, row), Senders.PARAMETER));
     }
 
-    private String[] spellings(Predicate<String> wanted) {
-        return unitBySpelling.keySet().stream().filter(wanted).toArray(String[]::new);
+    private boolean hasRulesOfLines() {
+        return table.rules().form().isPresent() && !table.rules().takesOneTime(measure);
     }
 
     /** The largest groups among the rows of a unit that meet a further condition, which must include {@link #counting}. */
@@ -112,16 +105,18 @@ public final class RowTotals {
                         Stream.of(unit),
                         unitBySpelling.keySet().stream().filter(spelling -> unit.equals(unitBySpelling.get(spelling))))
                 .toArray(String[]::new);
-        return table.queries()
-                .rows(
-                        GROUPS.formatted(aggregates(), chosen(label, further)),
-                        row -> Map.entry(
-                                row.getString("label"),
-                                table.rules().neverAdds(unit)
-                                        ? table.rules().total(measure, unit, "", part(row))
-                                        : Total.plain(measure, part(row))),
-                        spellings,
-                        limit);
+        PartQuery query = new PartQuery(List.of("coalesce(" + label + ", '')"), List.of(input(measure.summary(), "")));
+        String rows = "%s WHERE %s AND %s AND (%s) = ANY (?)".formatted(table.name(), condition, further, unit());
+        List<Map.Entry<String, Total>> groups = new ArrayList<>();
+        for (List<String> row : table.queries().rows(query.largest(rows, limit), Queries::texts, (Object) spellings)) {
+            Total.Part part = query.read(row).parts().get(0).sum();
+            groups.add(Map.entry(
+                    row.get(0),
+                    table.rules().neverAdds(unit)
+                            ? table.rules().total(measure, unit, "", part)
+                            : Total.plain(measure, part)));
+        }
+        return groups;
     }
 
     /** The condition that leaves out the rows of some cells that their total does not count. */
@@ -143,39 +138,30 @@ public final class RowTotals {
         return "(extract(epoch FROM " + term + ") * 1000000)::bigint";
     }
 
-    private String chosen(String label, String further) {
-        return "SELECT _file, %s AS t, %s AS unit, %s AS n, %s AS w, coalesce(%s, '') AS label FROM %s WHERE %s AND %s"
-                .formatted(
-                        time.orElse("NULL::timestamp"),
-                        table.unit(measure)
-                                .filter(any -> !units.parts().isEmpty())
-                                .orElse("''::text"),
-                        table.number(measure.column()).orElse("1"),
-                        measure.weight().flatMap(table::number).orElse("0"),
-                        label,
-                        table.name(),
-                        condition,
-                        further);
+    private String unit() {
+        return table.unit(measure).filter(any -> !units.parts().isEmpty()).orElse("''::text");
     }
 
-    private String aggregates() {
-        return "count(*) FILTER (WHERE counts) AS counted, "
-                + (measure.summary() == Measure.Summary.MEAN
-                        ? "sum(n * w) AS total, coalesce(sum(w) FILTER (WHERE n IS NOT NULL), 0) AS weight"
-                        : "sum(n) FILTER (WHERE counts) AS total, 0 AS weight");
+    private PartQuery.Input input(Measure.Summary summary, String order) {
+        String number = table.number(measure.column()).orElse("1");
+        String weight = measure.summary() == Measure.Summary.MEAN
+                ? measure.weight().flatMap(table::number).orElse("0")
+                : "";
+        return new PartQuery.Input(summary, number, order, "1", number, weight, "");
     }
 
-    private static Total.Part part(ResultSet row) throws SQLException {
-        return new Total.Part(
-                row.getObject("as_of") == null ? Long.MIN_VALUE : row.getLong("as_of"),
-                row.getLong("counted"),
-                Objects.requireNonNullElse(row.getBigDecimal("total"), BigDecimal.ZERO),
-                row.getBigDecimal("weight"));
-    }
-
-    private Cell cell(ResultSet row) throws SQLException {
-        String sender = table.rules().contract().senders().nameOf(row.getString("sender"));
-        LocalDateTime first = row.getObject("first", LocalDateTime.class);
+    private Cell cell(PartQuery query, ResultSet row) throws SQLException {
+        TotalRules rules = table.rules();
+        PartQuery.Group group = query.read(Queries.texts(row));
+        String sender = rules.contract().senders().nameOf(row.getString("sender"));
+        String unit = group.keys().get(1);
+        PartQuery.Part all = group.parts().get(0);
+        PartQuery.Part counted = group.parts().get(1);
+        if (hasRulesOfLines() && (rules.takesFirst(measure, unit) || rules.takesLast(measure, unit))) {
+            counted = group.parts().get(rules.takesFirst(measure, unit) ? 2 : 3);
+        }
+        LocalDateTime first = row.getObject(query.extremes(0).get(0), LocalDateTime.class);
+        LocalDateTime last = row.getObject(query.extremes(0).get(1), LocalDateTime.class);
         return new Cell(
                 new Cell.File(
                         row.getInt("_file"),
@@ -183,12 +169,10 @@ public final class RowTotals {
                         sender,
                         Transaction.instant(row, "arrived").orElseThrow(),
                         row.getLong("rejected") > 0),
-                first == null
-                        ? Optional.empty()
-                        : Optional.of(new Span(first, row.getObject("last", LocalDateTime.class))),
-                unitBySpelling.getOrDefault(row.getString("unit"), row.getString("unit")),
-                row.getLong("all_rows"),
-                row.getObject("total") != null,
-                table.rules().total(measure, row.getString("unit"), sender, part(row)));
+                first == null ? Optional.empty() : Optional.of(new Span(first, last)),
+                unitBySpelling.getOrDefault(unit, unit),
+                all.sum().rows(),
+                counted.hasSum(),
+                rules.total(measure, unit, sender, counted.sum()));
     }
 }

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.bot.TestDatabase;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.figure.DatasetRows;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.servers.RandomFigures;
+import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -233,6 +235,8 @@ class PublishedFiguresTest {
         "тыс. евро,5",
         "€'000,5",
         "tonnes,5",
+        "kEUR,5",
+        "в тысячах долларов,other-unit",
         "EUR,other-unit",
         "million EUR,other-unit",
         "thousand USD,other-unit"
@@ -245,6 +249,81 @@ class PublishedFiguresTest {
 
         assertThat(lines(Days.ALL, "_file", "SUM([plan]![n])", "COUNT([plan]![n])"))
                 .containsExactly("f1-g1|" + expected + "|1");
+    }
+
+    @Test
+    void anotherDatasetNeedsTheUnitOfTheColumnsThatTheFigureReads() throws SQLException {
+        dataset("sales", "in_eur int8, in_usd int8");
+        dataset("plan", "n int8", "{property: landfall.titleUnit, value: USD}");
+        dataset(
+                "costs",
+                "currency text, n int8",
+                "{property: landfall.overview, value: {sums: [n], per: {n: [currency]}}}");
+        store("sales", "", "VALUES (10, 20)");
+        store("plan", "", "VALUES (5)");
+        store("costs", "", "VALUES ('EUR', 3)");
+
+        assertThat(lines(
+                        Days.ALL,
+                        "_file",
+                        "SUM([in_usd]) - SUM([plan]![n])",
+                        "SUM([in_eur]) - SUM([plan]![n])",
+                        "SUM([in_eur]) - SUM([costs]![n])",
+                        "SUM([plan]![n]) - SUM([costs]![n])"))
+                .containsExactly("f1-g1|15|other-unit|7|other-unit");
+    }
+
+    @Test
+    void thePlanOfTheLaterYearNeverStandsForTwoYears() throws SQLException {
+        dataset("sales", "day date, item text");
+        dataset(
+                "plan",
+                "year date, code text, kept int8, added int8",
+                "{property: landfall.overview, value: {sums: [added], last: [kept]}}",
+                "{property: landfall.fixedForm, value: {by: [code], months: 12}}");
+        store("sales", "", "VALUES (DATE '2026-12-05', 'tea'), ('2027-01-05', 'tea')");
+        store("plan", "", "VALUES (DATE '2026-12-31', '10', 1, 1)");
+        store("plan", "", "VALUES (DATE '2027-12-31', '10', 20, 20)");
+
+        assertThat(lines(Days.ALL, "_file", "SUM([plan]![kept])", "SUM([plan]![added])"))
+                .containsExactly("f1-g1|several-years|21");
+        assertThat(lines(Days.ALL, "_year", "SUM([plan]![kept])")).containsExactly("2026-01-01|1", "2027-01-01|20");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"additions,sums,210,3", "additions,last,39,6", "snapshots,sums,39,6"})
+    void moreFilesMakeNoMoreCells(String series, String summary, int total, int cells) throws SQLException {
+        dataset(
+                "sales",
+                "day date, item text, n int8",
+                SENDERS,
+                "{property: landfall.series, value: " + series + "}",
+                "{property: landfall.overview, value: {" + summary + ": [n]}}");
+        for (int day = 1; day <= 20; day++) {
+            store(
+                    "sales",
+                    day % 2 == 0 ? "North" : "South",
+                    "SELECT DATE '2026-03-%1$s', unnest('{jam,oil,tea}'::text[]), %1$s".formatted(day));
+            sql("INSERT INTO landfall._versions (_file, as_of, complete) VALUES (%1$s, '2026-03-%1$s', true)"
+                    .formatted(day));
+        }
+        DatasetRows rows = PublishedRows.of(new Queries(connection), contracts.get(0), Optional.empty());
+        List<Object> returned = new ArrayList<>();
+        DatasetRows watched = (DatasetRows) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DatasetRows.class}, (proxy, method, arguments) -> {
+                    Object result = method.invoke(rows, arguments);
+                    if (result instanceof List<?> selected) {
+                        returned.addAll(selected);
+                    }
+                    return result;
+                });
+        List<Figure> sum = List.of(Figure.parse("SUM([n])", contracts.get(0), List.of()));
+
+        assertThat(FigureTable.read(sum, List.of("item"), watched, MARCH, any -> rows)
+                        .by(List.of("item")))
+                .hasSize(3)
+                .allMatch(line -> line.values().equals(List.of(Value.of(new BigDecimal(total)))));
+        assertThat(returned).hasSize(cells);
     }
 
     @Test

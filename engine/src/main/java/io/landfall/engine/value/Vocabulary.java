@@ -1,26 +1,19 @@
 package io.landfall.engine.value;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import static io.landfall.contract.internal.words.WordLists.list;
+import static io.landfall.contract.internal.words.WordLists.lower;
+import static io.landfall.contract.internal.words.WordLists.synonyms;
+
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The words that give cells and headers a meaning, in all languages at once. They are in {@code words_<language>.properties}. */
 public final class Vocabulary {
-    private static final List<Properties> LANGUAGES =
-            Stream.of("en", "ru", "de").map(Vocabulary::load).toList();
     private static final Map<Meaning, Set<String>> WORDS = words();
     private static final Map<Meaning, List<String>> SPACED = new ConcurrentHashMap<>();
     private static final Map<String, Integer> MONTHS = months();
@@ -108,23 +101,6 @@ public final class Vocabulary {
         TIME
     }
 
-    private static Properties load(String language) {
-        String name = "words_" + language + ".properties";
-        try (InputStream in = Objects.requireNonNull(Vocabulary.class.getResourceAsStream(name), name)) {
-            Properties words = new Properties();
-            words.load(new InputStreamReader(in, StandardCharsets.UTF_8));
-            return words;
-        } catch (IOException e) {
-            throw new UncheckedIOException("can't read " + name, e);
-        }
-    }
-
-    private static List<String> list(String key) {
-        return LANGUAGES.stream()
-                .flatMap(language -> Stream.of(language.getProperty(key, "").split("\\|", -1)))
-                .toList();
-    }
-
     private static Map<Meaning, Set<String>> words() {
         Map<Meaning, Set<String>> words = new EnumMap<>(Meaning.class);
         for (Meaning meaning : Meaning.values()) {
@@ -142,20 +118,6 @@ public final class Vocabulary {
             }
         }
         return months;
-    }
-
-    /** For each word of a list the first word of its entry. */
-    private static Map<String, String> synonyms(String key) {
-        Map<String, String> codes = new HashMap<>();
-        for (String entry : list(key)) {
-            String[] names = entry.split(" ", -1);
-            Stream.of(names).forEach(name -> codes.put(lower(name), names[0]));
-        }
-        return codes;
-    }
-
-    private static String lower(String text) {
-        return text.toLowerCase(Locale.ROOT).replace('ё', 'е');
     }
 
     /** All words of a list, in lower case. */

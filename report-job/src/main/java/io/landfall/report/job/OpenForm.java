@@ -46,7 +46,7 @@ public final class OpenForm implements AutoCloseable {
     /** A version of a dataset's saved form, or else the installation's form of this name. */
     static OpenForm find(
             FormStore saved,
-            ContractStore contracts,
+            List<DatasetContract> others,
             Optional<FormVersion> version,
             Path installed,
             DatasetContract contract,
@@ -57,11 +57,7 @@ public final class OpenForm implements AutoCloseable {
         }
         FormArchive archive = saved.archive(version.get());
         if (version.get().hasOnlyMarks()) {
-            return withMarks(
-                    archive,
-                    version.get(),
-                    installed,
-                    new MarkParser(contract, among(saved.readableBy(version.get()), contracts), any -> true));
+            return withMarks(archive, version.get(), installed, new MarkParser(contract, others, any -> true));
         }
         return unpack(
                 version.get()

@@ -1,6 +1,7 @@
 package io.landfall.report.job;
 
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
@@ -41,7 +42,13 @@ final class PeriodRevisions {
      * @param closed whether it is of a closed period, whose revisions have numbers of their own
      */
     record Revision(
-            int number, long change, String contract, int savedForm, Optional<Movements.Since> since, boolean closed) {}
+            int number,
+            long change,
+            String contract,
+            int savedForm,
+            Optional<Movements.Since> since,
+            boolean closed,
+            Optional<List<OtherRows>> others) {}
 
     private record Listed(String name, int number, long change, boolean isAutomatic, boolean isClosed) {}
 

@@ -25,6 +25,7 @@ import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.ledger.EarlierState;
 import io.landfall.report.ledger.FollowedDataset;
 import io.landfall.report.ledger.HadoopFiles;
+import io.landfall.report.ledger.OtherDatasets;
 import io.landfall.report.ledger.SealedParts;
 import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.marks.MarkedForm;
@@ -123,8 +124,8 @@ public final class ReportJob implements AutoCloseable {
         try {
             DatasetContract contract = contracts.of(request.dataset());
             Basis basis = basis(request, contract);
-            try (OpenForm open = OpenForm.find(
-                    savedForms(), new ContractStore(hdfs()), basis.saved(), forms, basis.contract(), basis.form())) {
+            try (OpenForm open =
+                    OpenForm.find(savedForms(), readBy(basis), basis.saved(), forms, basis.contract(), basis.form())) {
                 FormFolder form = open.read();
                 reportId = request.reportId(basis.form());
                 ReportOutcome outcome = make(request, reportId, basis, form, open.marks());
@@ -151,7 +152,26 @@ public final class ReportJob implements AutoCloseable {
             String form,
             Optional<FormVersion> saved,
             Optional<EarlierState> earlier,
-            Optional<PeriodRevisions.Revision> original) {}
+            Optional<PeriodRevisions.Revision> original) {
+        OtherDatasets others() throws IOException {
+            return new OtherDatasets(
+                    earlier.isPresent() ? Optional.of(earlier.get().time()) : Optional.empty(),
+                    original.flatMap(PeriodRevisions.Revision::others).orElse(List.of()));
+        }
+    }
+
+    /** The contracts that a saved form may read. */
+    private List<DatasetContract> readBy(Basis basis) throws IOException {
+        Optional<List<String>> readable = readable(basis);
+        boolean hasMarks = basis.saved().filter(FormVersion::hasOnlyMarks).isPresent();
+        return hasMarks || readable.isPresent()
+                ? basis.others().contracts(hdfs(), OpenForm.among(readable, new ContractStore(hdfs())))
+                : List.of();
+    }
+
+    private Optional<List<String>> readable(Basis basis) throws IOException {
+        return basis.saved().isPresent() ? savedForms().readableBy(basis.saved().get()) : Optional.empty();
+    }
 
     private Basis basis(ReportScope request, DatasetContract today) throws IOException {
         String dataset = today.dataset();
@@ -366,13 +386,10 @@ public final class ReportJob implements AutoCloseable {
         TimeLimit time = new TimeLimit(session, timeLimit);
         try (time) {
             FormQueries queries = new FormQueries(session, new Path(root), source, moved);
-            Optional<List<String>> readable = basis.saved().isPresent()
-                    ? savedForms().readableBy(basis.saved().get())
-                    : Optional.empty();
-            if (readable.isPresent()) {
-                queries.useDatasets(OpenForm.among(readable, new ContractStore(hdfs())));
+            if (readable(basis).isPresent()) {
+                queries.useDatasets(readBy(basis));
             }
-            ReportRecord record = write(request, reportId, source, queries, marks);
+            ReportRecord record = write(request, reportId, source, queries, marks, basis.others());
             ReportReady report = record.report();
             if (isRevision) {
                 revisions.add(new PeriodRevisions.Revision(
@@ -381,7 +398,8 @@ public final class ReportJob implements AutoCloseable {
                         basis.contract().sha256(),
                         basis.saved().map(FormVersion::number).orElse(0),
                         since,
-                        source.extent().isClosed()));
+                        source.extent().isClosed(),
+                        record.others()));
             }
             outbox.record(request.dataset(), baseName(request, reportId, report.from(), report.to()), record);
             return new Ready(report, record.madeAt());
@@ -393,8 +411,14 @@ public final class ReportJob implements AutoCloseable {
     }
 
     private ReportRecord write(
-            ReportScope request, String reportId, ReportSource source, FormQueries queries, Optional<MarkedForm> marks)
+            ReportScope request,
+            String reportId,
+            ReportSource source,
+            FormQueries queries,
+            Optional<MarkedForm> marks,
+            OtherDatasets others)
             throws IOException {
+        queries.useOthers(others);
         WriteDocuments documents = new WriteDocuments(outbox, printer());
         ResultTable about = queries.result("report");
         if (!(about.value(0, "from_day") instanceof LocalDate from)
@@ -437,6 +461,7 @@ public final class ReportJob implements AutoCloseable {
                 clock.instant().truncatedTo(ChronoUnit.MILLIS),
                 Optional.of(source.provenance()),
                 queries.coverage(),
+                others.read(),
                 documents.took());
     }
 

@@ -86,13 +86,26 @@ public final class EarlierState {
         return state;
     }
 
+    /** When its change was made. */
+    public Instant time() throws IOException {
+        return new History(files, dataset)
+                .change(state.number())
+                .orElseThrow()
+                .cause()
+                .at();
+    }
+
     /** The contract with a hash. */
     public DatasetContract contract(String sha256) throws IOException {
+        return contract(files, dataset, sha256, state.number());
+    }
+
+    static DatasetContract contract(LedgerFiles files, String dataset, String sha256, long change) throws IOException {
         String path = Layout.contract(dataset, sha256);
         try {
             return ContractReader.read(
                     dataset + ContractReader.SUFFIX,
-                    files.read(path).orElseThrow(() -> notKept(state.number(), List.of(path))));
+                    files.read(path).orElseThrow(() -> notKept(change, List.of(path))));
         } catch (InvalidContractException e) {
             throw new ReportRefusedException(Message.text(String.valueOf(e.getMessage())), e);
         }

@@ -2,10 +2,12 @@ package io.landfall.report.outbox;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.json.Json;
 import io.landfall.report.query.Coverage;
 import io.landfall.report.query.Provenance;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param madeAt when the report was created
  * @param madeFrom what it was made of
  * @param coverage which of these files it depends on; the web page reads this and {@code madeFrom}
+ * @param others present if its figures have read other datasets
  * @param took milliseconds that each step took
  */
 public record ReportRecord(
@@ -23,6 +26,7 @@ public record ReportRecord(
         Instant madeAt,
         Optional<Provenance> madeFrom,
         Optional<Coverage> coverage,
+        Optional<List<OtherRows>> others,
         Map<String, Long> took) {
     /**
      * Reads a record of any release. Those of 0.1 lack some members; their documents must not be made again.

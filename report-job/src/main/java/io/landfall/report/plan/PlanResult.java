@@ -75,7 +75,7 @@ public final class PlanResult {
             FigureSource source) {
         try {
             ReportPlan plan = read(folder.resolve(FILE));
-            plan.check(contract);
+            plan.checkSaved(contract);
             return new PlanResult(plan, PlanTable.of(plan, contract, PlanFigures.of(plan, contract, others), source))
                     .in(spark);
         } catch (FormRefusedException e) {

@@ -7,14 +7,17 @@ import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.sum;
 
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.PartQuery;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.total.UnitTotals;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
@@ -23,7 +26,7 @@ import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.DecimalType;
 
-/** Splits the numbers of some rows by their currencies or units. */
+/** Splits the numbers of some rows by their currencies or units, and adds them up. */
 final class Figures {
 
     private final TotalRules rules;
@@ -42,7 +45,7 @@ final class Figures {
         }
         UnitTotals units = rules.units(sums);
         Column number = exact(measure.column());
-        Column weight = measure.weight().filter(this::has).map(this::exact).orElse(lit(BigDecimal.ZERO));
+        Column weight = weight(measure);
         if (units.isMixed()) {
             return units.parts().stream()
                     .map(part -> new Figure(
@@ -57,6 +60,33 @@ final class Figures {
                 .map(UnitTotals.Part::unit)
                 .findFirst();
         return Stream.of(new Figure(measure, only, lit(true), number, weight));
+    }
+
+    Column weight(Measure measure) {
+        return measure.weight().filter(this::has).map(this::exact).orElse(lit(BigDecimal.ZERO));
+    }
+
+    /**
+     * Adds up some figures by groups.
+     *
+     * @param time in microseconds; without it, all times count
+     * @param limit if present, only so many groups with the largest first figure
+     */
+    List<PartQuery.Group> by(List<Column> keys, List<Figure> figures, Optional<Column> time, Optional<Integer> limit) {
+        List<Column> columns = new ArrayList<>();
+        Function<Column, String> names = column -> {
+            String name = "term" + columns.size();
+            columns.add(column.as(name));
+            return name;
+        };
+        String order = time.map(names).orElse("");
+        PartQuery query = new PartQuery(
+                keys.stream().map(names).toList(),
+                figures.stream().map(figure -> figure.input(names, order)).toList());
+        String sql = limit.isPresent() ? query.largest(SparkRows.VIEW, limit.get()) : query.sql(SparkRows.VIEW);
+        return SparkRows.select(rows.select(columns.toArray(Column[]::new)), sql).stream()
+                .map(query::read)
+                .toList();
     }
 
     /** The plain sums by the units as they are written. */

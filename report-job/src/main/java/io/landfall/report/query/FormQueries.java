@@ -10,6 +10,7 @@ import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.ledger.HadoopFiles;
+import io.landfall.report.ledger.OtherDatasets;
 import io.landfall.report.plan.PlanResult;
 import io.landfall.report.spark.FastDays;
 import java.io.IOException;
@@ -153,6 +154,11 @@ public final class FormQueries implements Results {
     /** Reads the contracts in force. A figure must get only those that its author may see. */
     public List<DatasetContract> datasets() {
         return givenDatasets.orElseGet(tables.figures()::datasets);
+    }
+
+    /** Lets figures read other datasets through these. */
+    public void useOthers(OtherDatasets others) {
+        tables.figures().use(others);
     }
 
     /** Takes these for the {@link #datasets}, and not the contracts below the root. */

@@ -61,14 +61,16 @@ final class LineTables {
     private Map<String, List<Cell>> cells(Measure measure) {
         return rows.lines(measure).stream()
                 .map(row -> {
-                    String sender = rows.sender(row.getString(0));
+                    SummedRows.Cell file = rows.cell(row, Sums.NONE);
+                    String sender = file.sender();
+                    String line = row.keys().get(2);
+                    Total.Part part = row.parts().get(0).sum();
                     return new Cell(
                             sender.isEmpty() ? Message.of("totals.empty").in(source.language()) : sender,
-                            rows.isBefore(new SummedRows.Cell(
-                                    row.getString(0), sender, Optional.ofNullable(row.getLocalDate(1)), Sums.NONE)),
+                            rows.isBefore(file),
                             !sums.uncompared().contains(sender),
-                            row.getString(2),
-                            source.rules().total(measure, row.getString(2), sender, Figure.read(row, 3)));
+                            line,
+                            source.rules().total(measure, line, sender, part));
                 })
                 .collect(Collectors.groupingBy(cell -> FixedForm.key(cell.line())));
     }

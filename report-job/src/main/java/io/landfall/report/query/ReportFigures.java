@@ -14,29 +14,28 @@ import io.landfall.report.curated.MarkedRows;
 import io.landfall.report.curated.StoredRows;
 import io.landfall.report.ledger.ContractsInForce;
 import io.landfall.report.ledger.DatasetFiles;
-import io.landfall.report.ledger.FollowedDataset;
 import io.landfall.report.ledger.HadoopFiles;
+import io.landfall.report.ledger.OtherDatasets;
 import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.upgrade.LedgerKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.SparkSession;
 
-/** The figures of a report's days and files, from Spark. Other datasets are read as they are now. */
+/** The figures of a report's days and files, from Spark. */
 final class ReportFigures implements FigureSource {
     private final SparkSession spark;
     private final Path root;
     private final ReportSource source;
     private final Supplier<StoredRows> stored;
     private final Days days;
-    private final Map<String, DatasetFiles> others = new HashMap<>();
+    private OtherDatasets others = new OtherDatasets(Optional.empty(), List.of());
     private final Set<Message> remarks = new LinkedHashSet<>();
 
     /** Takes the rows of {@link ReportSource#contenders}. */
@@ -67,9 +66,13 @@ final class ReportFigures implements FigureSource {
         return FigureTable.read(figures, groups, rows, days, other -> other(other, columns(figures, other)));
     }
 
+    void use(OtherDatasets datasets) {
+        others = datasets;
+    }
+
     List<DatasetContract> datasets() {
         try {
-            return new ContractsInForce(new ContractStore(hdfs())).all();
+            return others.contracts(hdfs(), new ContractsInForce(new ContractStore(hdfs())).all());
         } catch (IOException e) {
             throw new UncheckedIOException("the contracts can't be read", e);
         }
@@ -92,13 +95,12 @@ final class ReportFigures implements FigureSource {
     }
 
     private DatasetRows other(DatasetContract contract, List<String> columns) {
-        DatasetFiles files = others.computeIfAbsent(contract.dataset(), name -> {
-            try {
-                return new FollowedDataset(hdfs(), name).all(contract);
-            } catch (IOException e) {
-                throw new UncheckedIOException("the history of " + name + " can't be read", e);
-            }
-        });
+        DatasetFiles files;
+        try {
+            files = others.files(hdfs(), contract, source.contract(), days);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the history of " + contract.dataset() + " can't be read", e);
+        }
         new TotalRemarks(TotalRules.of(contract), files.counted(), files.contracts(), Set.of(), false)
                 .on(Days.ALL, columns)
                 .forEach(remark -> remarks.add(

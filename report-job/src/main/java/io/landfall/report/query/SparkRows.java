@@ -28,6 +28,8 @@ import org.apache.spark.sql.types.LongType;
 
 /** A dataset in Spark, for figures. */
 final class SparkRows implements DatasetRows {
+    static final String VIEW = "_figure_rows";
+
     private static final String TIME = "_time";
 
     private final TotalRules rules;
@@ -98,7 +100,7 @@ final class SparkRows implements DatasetRows {
 
     @Override
     public String table() {
-        return "_figure_rows";
+        return VIEW;
     }
 
     @Override
@@ -140,10 +142,15 @@ final class SparkRows implements DatasetRows {
         return "DOUBLE";
     }
 
-    /** The view is dropped at once, so that no query of a form finds another dataset's rows. */
     @Override
     public List<List<String>> select(String sql) {
-        rows.createOrReplaceTempView(table());
+        return select(rows, sql);
+    }
+
+    /** Runs a query of some rows as {@link #VIEW}. That is dropped at once, so that no query of a form finds another dataset's rows. */
+    static List<List<String>> select(Dataset<Row> rows, String sql) {
+
+        rows.createOrReplaceTempView(VIEW);
         try {
             return rows.sparkSession().sql(sql).collectAsList().stream()
                     .map(row -> IntStream.range(0, row.size())
@@ -151,7 +158,7 @@ final class SparkRows implements DatasetRows {
                             .toList())
                     .toList();
         } finally {
-            rows.sparkSession().catalog().dropTempView(table());
+            rows.sparkSession().catalog().dropTempView(VIEW);
         }
     }
 }

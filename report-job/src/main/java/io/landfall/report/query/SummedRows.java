@@ -4,28 +4,23 @@ import static org.apache.spark.sql.functions.abs;
 import static org.apache.spark.sql.functions.coalesce;
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.concat_ws;
-import static org.apache.spark.sql.functions.count;
-import static org.apache.spark.sql.functions.expr;
 import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.max;
 import static org.apache.spark.sql.functions.min;
-import static org.apache.spark.sql.functions.sum;
 import static org.apache.spark.sql.functions.unix_micros;
-import static org.apache.spark.sql.functions.when;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFile;
 import io.landfall.contract.internal.recording.TimeBase;
-import io.landfall.contract.internal.total.CountedTimes;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.PartQuery;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.curated.ElapsedTime;
 import io.landfall.report.curated.TimeColumn;
-import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -228,66 +223,46 @@ final class SummedRows {
     }
 
     private List<Cell> cellsOf(Dataset<Row> some) {
-        Map<String, org.apache.spark.sql.Column> inputs = new HashMap<>(Map.of("_micros", micros, "_day", day));
-        Map<String, org.apache.spark.sql.Column> countedTimes = new HashMap<>();
-        List<org.apache.spark.sql.Column> aggregates = new ArrayList<>();
-        for (int i = 0; i < totals(); i++) {
-            Figure figure = figure(i);
-            if (figure.is(Measure.Summary.LAST) || figure.is(Measure.Summary.FIRST)) {
-                String counted = "_counted" + i;
-                CountedTimes times = new CountedTimes("_value" + i, "_micros", CuratedRows.FILE_ID + ", _day");
-                inputs.put(times.value(), figure.value());
-                countedTimes.put(counted, expr(times.counts(figure.measure().summary())));
-                figure.aggregates(col(counted), max(when(col(counted), micros))).forEach(aggregates::add);
-            } else {
-                figure.aggregates(lit(true), rules.isSnapshots() ? max(micros) : lit(0L))
-                        .forEach(aggregates::add);
-            }
+        List<Figure> figures =
+                Stream.concat(measures().stream(), Stream.of(Figure.ofRows())).toList();
+        boolean needsTime = figures.stream().map(Figure::measure).anyMatch(rules::takesOneTime);
+        List<Cell> found = new ArrayList<>();
+        for (PartQuery.Group group : new Figures(rules, some)
+                .by(
+                        List.of(col(CuratedRows.FILE_ID), day),
+                        figures,
+                        Optional.of(micros).filter(any -> needsTime),
+                        Optional.empty())) {
+            String sender = sender(group.keys().get(0));
+            List<Total> totals = IntStream.range(0, figures.size())
+                    .mapToObj(i -> rules.total(
+                            figures.get(i).measure(),
+                            sender,
+                            group.parts().get(i).sum()))
+                    .toList();
+            found.add(cell(group, new Sums(totals.get(measures().size()), totals.subList(0, totals()))));
         }
-        return some
-                .withColumns(inputs)
-                .withColumns(countedTimes)
-                .groupBy(col(CuratedRows.FILE_ID), day)
-                .agg(count(lit(1)), aggregates.toArray(org.apache.spark.sql.Column[]::new))
-                .collectAsList()
-                .stream()
-                .map(this::cell)
-                .toList();
+        return found;
     }
 
-    private Cell cell(Row row) {
-        String sender = sender(row.getString(0));
-        Total.Part count = new Total.Part(Figure.read(row, 3).asOf(), row.getLong(2), BigDecimal.ZERO, BigDecimal.ZERO);
-        List<Total> totals = IntStream.range(0, totals())
-                .mapToObj(i -> rules.total(figure(i).measure(), sender, Figure.read(row, 3 + i * Figure.WIDTH)))
-                .toList();
-        return new Cell(
-                row.getString(0),
-                sender,
-                Optional.ofNullable(row.getLocalDate(1)),
-                new Sums(rules.total(Measure.ROWS, sender, count), totals));
+    /** Of a group whose first keys are file and day. */
+    Cell cell(PartQuery.Group group, Sums sums) {
+        String file = group.keys().get(0);
+        Optional<String> date = Optional.of(group.keys().get(1)).filter(text -> !text.isEmpty());
+        return new Cell(file, sender(file), date.map(LocalDate::parse), sums);
     }
 
-    /** For one number of a form: file, day, line and the {@link Figure#aggregates}. */
-    List<Row> lines(Measure measure) {
+    /** One number of a form by file, day and line. */
+    List<PartQuery.Group> lines(Measure measure) {
         Figures terms = new Figures(rules, rows);
-        Figure figure = new Figure(
-                measure,
-                Optional.empty(),
-                lit(true),
-                terms.exact(measure.column()),
-                measure.weight()
-                        .flatMap(this::stored)
-                        .map(Column::name)
-                        .map(terms::exact)
-                        .orElse(lit(BigDecimal.ZERO)));
-        List<org.apache.spark.sql.Column> aggregates =
-                figure.aggregates(lit(true), max(micros)).toList();
-        return since(firstRead())
-                .filter(figure.number().isNotNull())
-                .groupBy(col(CuratedRows.FILE_ID), day, terms.unit(measure))
-                .agg(aggregates.get(0), aggregates.stream().skip(1).toArray(org.apache.spark.sql.Column[]::new))
-                .collectAsList();
+        Figure figure =
+                new Figure(measure, Optional.empty(), lit(true), terms.exact(measure.column()), terms.weight(measure));
+        return new Figures(rules, since(firstRead()).filter(figure.number().isNotNull()))
+                .by(
+                        List.of(col(CuratedRows.FILE_ID), day, terms.unit(measure)),
+                        List.of(figure),
+                        Optional.of(micros),
+                        Optional.empty());
     }
 
     /** The categories with the largest totals; the name of rows without one is empty. */
@@ -295,7 +270,7 @@ final class SummedRows {
         if (category().isEmpty()) {
             return List.of();
         }
-        List<org.apache.spark.sql.Column> figures = new ArrayList<>();
+        List<Figure> figures = new ArrayList<>();
         Object[] leftOut = senders.keySet().stream()
                 .filter(file -> uncompared.contains(sender(file)))
                 .toArray();
@@ -304,38 +279,27 @@ final class SummedRows {
                 : List.of(lit(true), col(CuratedRows.FILE_ID).isin(leftOut).equalTo(false))) {
             for (boolean isBefore : List.of(false, true)) {
                 for (int i = 0; i < totals(); i++) {
-                    figure(i)
-                            .aggregates(counts(i, isBefore).and(chosen), lit(0L))
-                            .forEach(figures::add);
+                    figures.add(figure(i).where(counts(i, isBefore).and(chosen)));
                 }
             }
         }
-        int width = totals() * Figure.WIDTH;
-        int same = uncompared.isEmpty() ? 2 : 2 + 2 * width;
-        return since(firstRead())
-                .groupBy(coalesce(col(category().get().name()).cast("string"), lit(""))
-                        .as("_name"))
-                .agg(
-                        sum(when(counts(0, false), figure(0).value())).as("_total"),
-                        figures.toArray(org.apache.spark.sql.Column[]::new))
-                .orderBy(abs(col("_total")).desc(), col("_name"))
-                .limit(MAX_CATEGORIES)
-                .collectAsList()
-                .stream()
+        int same = uncompared.isEmpty() ? 0 : 2;
+        org.apache.spark.sql.Column name = coalesce(col(category().get().name()).cast("string"), lit(""));
+        List<PartQuery.Group> largest = new Figures(rules, since(firstRead()))
+                .by(List.of(name), figures, Optional.empty(), Optional.of(MAX_CATEGORIES));
+        return largest.stream()
                 .map(row -> new Group(
-                        row.getString(0),
-                        plain(row, 2),
-                        plain(row, 2 + width),
-                        plain(row, same),
-                        plain(row, same + width)))
+                        row.keys().get(0), plain(row, 0), plain(row, 1), plain(row, same), plain(row, same + 1)))
                 .toList();
     }
 
-    private Sums plain(Row row, int first) {
+    private Sums plain(PartQuery.Group group, int block) {
+        List<PartQuery.Part> parts = group.parts().subList(block * totals(), (block + 1) * totals());
         return new Sums(
                 Total.NONE,
                 IntStream.range(0, totals())
-                        .mapToObj(i -> Total.plain(figure(i).measure(), Figure.read(row, first + i * Figure.WIDTH)))
+                        .mapToObj(i ->
+                                Total.plain(figure(i).measure(), parts.get(i).sum()))
                         .toList());
     }
 

@@ -84,6 +84,9 @@ class OutboxTest {
                 1,
                 List.of(document),
                 Optional.empty());
-        outbox.record("patients", name, new ReportRecord(ready, made, Optional.empty(), Optional.empty(), Map.of()));
+        outbox.record(
+                "patients",
+                name,
+                new ReportRecord(ready, made, Optional.empty(), Optional.empty(), Optional.empty(), Map.of()));
     }
 }

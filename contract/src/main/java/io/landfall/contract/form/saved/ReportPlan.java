@@ -326,6 +326,10 @@ public record ReportPlan(
      * @throws FormRefusedException if it does not
      */
     public void check(DatasetContract contract) {
+        check(groupsOf(contract)::contains, figuresOf(contract)::contains);
+    }
+
+    private void check(Predicate<String> isGroup, Predicate<Figure> isFigure) {
         if (groups.isEmpty()
                 || groups.size() > 2
                 || figures.isEmpty()
@@ -343,18 +347,28 @@ public record ReportPlan(
         filter.ifPresent(Filter::check);
         List<String> unknown = Stream.concat(
                         Stream.concat(
-                                groups.stream().filter(Predicate.not(groupsOf(contract)::contains)),
+                                groups.stream().filter(isGroup.negate()),
                                 filter
                                         .map(Filter::column)
-                                        .filter(Predicate.not(filtersOf(contract)::contains))
+                                        .filter(isGroup.negate().or(TIMES::contains))
                                         .stream()),
                         figures.stream()
                                 .filter(figure -> figure.formula().isEmpty())
-                                .filter(Predicate.not(figuresOf(contract)::contains))
+                                .filter(isFigure.negate())
                                 .map(Figure::column))
                 .toList();
         if (!unknown.isEmpty()) {
             throw new FormRefusedException(Message.of("builder.unknown-columns").with("columns", unknown));
         }
+    }
+
+    /** As {@link #check}, for a plan that was saved under another contract: its columns need only exist. */
+    public void checkSaved(DatasetContract contract) {
+        check(
+                group -> group.equals(SENDER)
+                        || TIMES.contains(group)
+                        || contract.indexOf(group) >= 0
+                        || groupsOf(contract).contains(group),
+                figure -> figuresOf(contract).contains(figure) || contract.indexOf(figure.column()) >= 0);
     }
 }

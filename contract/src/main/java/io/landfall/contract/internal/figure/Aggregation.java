@@ -3,6 +3,7 @@ package io.landfall.contract.internal.figure;
 import io.landfall.contract.internal.formula.Evaluator;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.PartQuery;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
@@ -162,7 +163,7 @@ final class Aggregation {
         return part(cell).sum().asOf();
     }
 
-    private Cell.Part part(Cell cell) {
+    private PartQuery.Part part(Cell cell) {
         return Objects.requireNonNull(cell.parts().get(input));
     }
 }

@@ -1,7 +1,7 @@
 package io.landfall.contract.internal.figure;
 
 import io.landfall.contract.internal.total.Measure;
-import io.landfall.contract.internal.total.Total;
+import io.landfall.contract.internal.total.PartQuery;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +15,10 @@ import java.util.stream.Collectors;
  * @param keys what the database returned for each of these terms
  */
 record Cell(
-        DatasetRows.File file, Optional<LocalDate> day, Map<RowTerm, String> keys, Map<CellQuery.Input, Part> parts) {
-
-    /**
-     * The values of one aggregate in these rows.
-     *
-     * @param extremes the lowest and the highest, as the database returned them
-     */
-    record Part(Total.Part sum, List<String> extremes) {}
+        DatasetRows.File file,
+        Optional<LocalDate> day,
+        Map<RowTerm, String> keys,
+        Map<CellQuery.Input, PartQuery.Part> parts) {
 
     String key(RowTerm term) {
         return keys.getOrDefault(term, "");

@@ -7,7 +7,8 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.CountedTimes;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.Measure;
-import io.landfall.contract.internal.total.Total;
+import io.landfall.contract.internal.total.PartQuery;
+import io.landfall.contract.internal.total.TotalRules;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -21,19 +22,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The one query that figures need of a dataset, in SQL that both Spark and PostgreSQL read. It reduces the rows to {@link Cell}s. */
+/** The one query that figures need of a dataset. It reduces the rows to {@link Cell}s. */
 final class CellQuery {
-    static final int MAX_CELLS = 200_000;
+    /** A cell takes about 1 kB while it is read, and all may take half of the heap. */
+    static final int MAX_CELLS = (int) Math.max(200_000, Runtime.getRuntime().maxMemory() / 2_000);
 
     /** Doubles are added as decimals, so that their order makes no difference. These have no room for larger numbers. */
     static final BigDecimal MAX_SUMMAND = new BigDecimal("1e20");
 
+    private static final String NO_TIME = "CAST(NULL AS TIMESTAMP)";
+
     private final DatasetRows rows;
     private final List<RowTerm> keys;
     private final List<Input> inputs;
-
-    /** The terms that it selects, each once. */
-    private final List<String> selected = new ArrayList<>();
 
     /** What the database calculates for an aggregate. Aggregates that differ only in their conditions share it. */
     record Input(Aggregate.Kind kind, RowTerm term, Measure measure) {
@@ -74,62 +75,68 @@ final class CellQuery {
      * @param period {@code day} or {@code month}, if cells must not be longer
      */
     Optional<List<Cell>> read(Days days, Optional<String> period) {
-        String grouped = "_file, period"
-                + IntStream.range(0, keys.size()).mapToObj(i -> ", key" + i).collect(Collectors.joining());
-        List<List<Integer>> places = IntStream.range(0, inputs.size())
-                .mapToObj(i -> aggregates(i).stream().map(this::select).toList())
-                .toList();
-        String sql = "SELECT %s FROM (SELECT *%s FROM (%s) AS chosen) AS marked GROUP BY %s LIMIT %s"
-                .formatted(
-                        grouped.replace("period", "CAST(period AS DATE)")
-                                + selected.stream().map(", "::concat).collect(Collectors.joining()),
-                        marks(grouped),
-                        chosen(days, period),
-                        grouped,
-                        MAX_CELLS + 1);
-        List<List<String>> found = rows.select(sql);
+        return read("_file", within(days), period);
+    }
+
+    private Optional<List<Cell>> read(String file, String chosen, Optional<String> length) {
+        // Forms and snapshots have few times. With a cell for each, TotalRules chooses among them.
+        String period = hasFewTimes() ? time() : truncated(length);
+        PartQuery query = new PartQuery(
+                Stream.concat(
+                                Stream.of(file, "CAST(" + period + " AS DATE)", hasFewTimes() ? period : "0"),
+                                keys.stream().map(this::measured))
+                        .toList(),
+                inputs.stream().map(this::terms).toList());
+        List<List<String>> found = rows.select(query.sql(chosen) + " LIMIT " + (MAX_CELLS + 1));
         return found.size() > MAX_CELLS
                 ? Optional.empty()
                 : Optional.of(found.stream()
-                        .flatMap(row ->
-                                Stream.ofNullable(rows.files().get(row.get(0))).map(file -> cell(file, row, places)))
+                        .map(query::read)
+                        .flatMap(group -> cell(group).stream())
                         .toList());
     }
 
-    private int select(String term) {
-        if (!selected.contains(term)) {
-            selected.add(term);
-        }
-        return 2 + keys.size() + selected.indexOf(term);
+    /** As {@link #read}, with fewer cells: one file stands for all of its sender, or for all if senders make no difference. */
+    Optional<List<Cell>> readMerged(Days days, Optional<String> period, boolean needsSenders) {
+        TotalRules rules = rows.rules();
+        boolean bySender = needsSenders
+                || hasFewTimes()
+                || inputs.stream().map(Input::measure).anyMatch(rules::takesOneTime);
+        Map<String, List<String>> alike = new HashMap<>();
+        rows.files().forEach((id, file) -> {
+            if (rows.time().isPresent() || days.contains(Periods.day(file, rules))) {
+                alike.computeIfAbsent(bySender ? file.sender() : "", any -> new ArrayList<>())
+                        .add("'" + id + "'");
+            }
+        });
+        String file = alike.values().stream()
+                .map(ids -> " WHEN _file IN (" + String.join(", ", ids) + ") THEN " + ids.get(0))
+                .collect(Collectors.joining("", "CASE", " END"));
+        String counts = new CountedTimes("1", time(), file + ", " + truncated(period))
+                .counts(rules.isSnapshots() ? Measure.Summary.LAST : Measure.Summary.SUM);
+        String chosen =
+                "(SELECT *, %s AS _merged, %s AS _counts FROM %s) AS merged WHERE _counts AND _merged IS NOT NULL"
+                        .formatted(file, counts, within(days));
+        return alike.isEmpty() ? Optional.of(List.of()) : read("_merged", chosen, period);
     }
 
-    private String chosen(Days days, Optional<String> length) {
-        String none = "CAST(NULL AS TIMESTAMP)";
-        String time = rows.time().orElse(none);
-        // Forms and snapshots have few times. With a cell for each, TotalRules chooses among them.
-        String period = hasFewTimes()
-                ? time
-                : length.map(unit -> "date_trunc('" + unit + "', " + time + ")").orElse(none);
-        StringBuilder sql =
-                new StringBuilder("SELECT _file, _row, " + period + " AS period, " + rows.micros(time) + " AS t");
-        for (int i = 0; i < keys.size(); i++) {
-            sql.append(", " + measured(keys.get(i)) + " AS key" + i);
-        }
-        for (int i = 0; i < inputs.size(); i++) {
-            String weight = inputs.get(i)
-                    .weight(rows.rules().contract())
-                    .map(this::measured)
-                    .orElse("1");
-            sql.append(", " + measured(inputs.get(i).term()) + " AS value" + i + ", " + weight + " AS weight" + i);
-        }
-        sql.append(" FROM " + rows.table() + " WHERE true");
+    private String time() {
+        return rows.time().orElse(NO_TIME);
+    }
+
+    private String truncated(Optional<String> length) {
+        return length.map(unit -> "date_trunc('" + unit + "', " + time() + ")").orElse(NO_TIME);
+    }
+
+    private String within(Days days) {
+        String sql = rows.table() + " WHERE true";
         if (rows.time().isPresent() && !days.first().equals(LocalDate.MIN)) {
-            sql.append(" AND CAST(" + time + " AS DATE) >= DATE '" + days.first() + "'");
+            sql += " AND CAST(" + time() + " AS DATE) >= DATE '" + days.first() + "'";
         }
         if (rows.time().isPresent() && !days.last().equals(LocalDate.MAX)) {
-            sql.append(" AND CAST(" + time + " AS DATE) <= DATE '" + days.last() + "'");
+            sql += " AND CAST(" + time() + " AS DATE) <= DATE '" + days.last() + "'";
         }
-        return sql.toString();
+        return sql;
     }
 
     /** The SQL of a term, in which a channel's placeholder is an empty cell. */
@@ -154,76 +161,39 @@ final class CellQuery {
         return rows.rules().form().isPresent() || rows.rules().isSnapshots();
     }
 
-    /** For each aggregate, the value of a row if it counts in its cell. */
-    private String marks(String grouped) {
-        StringBuilder sql = new StringBuilder();
-        for (int i = 0; i < inputs.size(); i++) {
-            Measure.Summary summary = switch (inputs.get(i).kind()) {
-                case FIRST -> Measure.Summary.FIRST;
-                case LAST -> Measure.Summary.LAST;
-                case SUM ->
-                    hasFewTimes()
-                            ? Measure.Summary.SUM
-                            : inputs.get(i).measure().summary();
-                case AVERAGE, MIN, MAX, COUNT, ONLY -> Measure.Summary.NONE;
-            };
-            String counts = new CountedTimes("value" + i, order(i), grouped).counts(summary);
-            sql.append(", CASE WHEN " + counts + " THEN value" + i + " END AS counted" + i);
-        }
-        return sql.toString();
-    }
-
-    private String order(int index) {
-        return inputs.get(index).kind() != Aggregate.Kind.SUM && goesByRows(rows) ? "_row" : "t";
-    }
-
-    /** The members of a {@link Cell.Part}: time, count, sum, weight, lowest and highest. */
-    private List<String> aggregates(int index) {
-        String value = "counted" + index;
-        String filled = "(CASE WHEN " + value + " IS NOT NULL THEN ";
-        String time = "max" + filled + order(index) + " END)";
-        String count = "count(" + value + ")";
-        String min = "min(" + value + ")";
-        String max = "max(" + value + ")";
-        String summand = inputs.get(index).term().isExact()
+    private PartQuery.Input terms(Input input) {
+        String value = measured(input.term());
+        String time = input.kind() != Aggregate.Kind.SUM && goesByRows(rows) ? "_row" : rows.micros(time());
+        String weight =
+                input.weight(rows.rules().contract()).map(this::measured).orElse("1");
+        String summand = input.term().isExact()
                 ? value
                 : "CASE WHEN abs(%1$s) < %2$s THEN CAST(%1$s AS DECIMAL(38, 12)) END".formatted(value, MAX_SUMMAND);
-        return switch (inputs.get(index).kind()) {
-            case SUM -> List.of(time, count, "sum(" + summand + ")", "0", min, max);
-            case AVERAGE ->
-                List.of(
-                        "0",
-                        count,
-                        "sum(" + value + " * weight" + index + ")",
-                        "sum" + filled + "weight" + index + " END)",
-                        "0",
-                        "0");
-            case COUNT -> List.of("0", count, "0", "0", "0", "0");
-            case MIN, MAX, ONLY -> List.of("0", count, "0", "0", min, max);
-            case FIRST, LAST -> List.of(time, count, "0", "0", min, max);
+        Measure.Summary ofSum = !hasFewTimes() && rows.rules().takesOneTime(input.measure())
+                ? input.measure().summary()
+                : Measure.Summary.SUM;
+        return switch (input.kind()) {
+            case SUM -> new PartQuery.Input(ofSum, value, time, value, summand, "", value);
+            case AVERAGE -> new PartQuery.Input(Measure.Summary.MEAN, value, "", value, value, weight, "");
+            case COUNT -> new PartQuery.Input(Measure.Summary.NONE, value, "", value, "", "", "");
+            case MIN, MAX, ONLY -> new PartQuery.Input(Measure.Summary.NONE, value, "", value, "", "", value);
+            case FIRST -> new PartQuery.Input(Measure.Summary.FIRST, value, time, value, "", "", value);
+            case LAST -> new PartQuery.Input(Measure.Summary.LAST, value, time, value, "", "", value);
         };
     }
 
-    private Cell cell(DatasetRows.File file, List<String> row, List<List<Integer>> places) {
+    /** Empty if its file is not among those of the rows. */
+    private Optional<Cell> cell(PartQuery.Group group) {
+        List<String> found = group.keys();
         Map<RowTerm, String> values = new HashMap<>();
-        IntStream.range(0, keys.size()).forEach(i -> values.put(keys.get(i), row.get(2 + i)));
-        Map<Input, Cell.Part> parts = new HashMap<>();
-        for (int i = 0; i < inputs.size(); i++) {
-            List<String> own = places.get(i).stream().map(row::get).toList();
-            long time = own.get(0).isEmpty() ? Long.MIN_VALUE : Long.parseLong(own.get(0));
-            Total.Part sum = new Total.Part(time, Long.parseLong(own.get(1)), decimal(own.get(2)), decimal(own.get(3)));
-            if (sum.rows() > 0) {
-                parts.put(inputs.get(i), new Cell.Part(sum, List.of(own.get(4), own.get(5))));
-            }
-        }
-        return new Cell(
-                file,
-                Optional.of(row.get(1)).filter(day -> !day.isEmpty()).map(LocalDate::parse),
-                Map.copyOf(values),
-                Map.copyOf(parts));
-    }
-
-    private static BigDecimal decimal(String returned) {
-        return returned.isEmpty() ? BigDecimal.ZERO : new BigDecimal(returned);
+        IntStream.range(0, keys.size()).forEach(i -> values.put(keys.get(i), found.get(3 + i)));
+        Map<Input, PartQuery.Part> parts = new HashMap<>();
+        IntStream.range(0, inputs.size())
+                .forEach(i -> parts.put(inputs.get(i), group.parts().get(i)));
+        parts.values().removeIf(part -> part.sum().rows() == 0);
+        Optional<LocalDate> day =
+                Optional.of(found.get(1)).filter(text -> !text.isEmpty()).map(LocalDate::parse);
+        return Optional.ofNullable(rows.files().get(found.get(0)))
+                .map(file -> new Cell(file, day, Map.copyOf(values), Map.copyOf(parts)));
     }
 }

@@ -16,6 +16,7 @@ import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -49,30 +50,35 @@ final class DatasetCells {
     /** For a period, a file that may or may not belong to it. */
     private final IdentityHashMap<List<Cell>, String> unclear = new IdentityHashMap<>();
 
-    private final Map<RowTerm, Optional<Message>> otherUnits = new HashMap<>();
+    /** The periods that have yearly forms of several years. */
+    private final Set<List<Cell>> ofSeveralYears = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private record Index(CellQuery.Input input, List<String> groups) {}
 
-    /** Runs the query. */
+    /** Runs the query. Unless it {@code needsFiles}, files share their cells. */
     DatasetCells(
             DatasetContract own,
             DatasetRows rows,
             List<Aggregate> aggregates,
             List<String> groups,
             Days days,
-            Optional<String> period) {
+            Optional<String> period,
+            boolean needsFiles) {
         this.own = own;
         this.rows = rows;
         this.rules = rows.rules();
         this.formulas = FormFormulas.of(rules.contract());
         GroupKeys wanted = new GroupKeys(own, rules, List.of());
-        List<String> columns = Stream.concat(
+        List<String> named = Stream.concat(
                         groups.stream(), aggregates.stream().flatMap(each -> each.named().keySet().stream()))
-                .flatMap(group -> wanted.columns(group).stream())
                 .toList();
-        Optional<List<Cell>> read = new CellQuery(
-                        rows, aggregates.stream().flatMap(this::withInputs).toList(), columns)
-                .read(days, period);
+        CellQuery query = new CellQuery(
+                rows,
+                aggregates.stream().flatMap(this::withInputs).toList(),
+                named.stream().flatMap(group -> wanted.columns(group).stream()).toList());
+        Optional<List<Cell>> read = needsFiles
+                ? query.read(days, period)
+                : query.readMerged(days, period, named.contains(FigureTable.SENDER));
         this.cells = read.orElse(List.of()).stream()
                 .filter(cell -> rows.time().isPresent() || days.contains(Periods.day(cell.file(), rules)))
                 .toList();
@@ -116,10 +122,14 @@ final class DatasetCells {
     /** The cells that are about some days. */
     List<Cell> during(Days days) {
         return byDays.computeIfAbsent(days, any -> {
-            List<Cell> period = current(cells.stream()
+            List<Cell> touching = cells.stream()
                     .filter(cell -> cell.day().isPresent() || rows.time().isEmpty() || days.equals(Days.ALL))
                     .filter(cell -> Periods.overlap(Periods.covered(cell, rules, 0), days))
-                    .toList());
+                    .toList();
+            List<Cell> period = current(touching);
+            if (Periods.areSeveralYears(touching, rules)) {
+                ofSeveralYears.add(period);
+            }
             if (Recording.of(rules.contract()).isEmpty()) { // the name of a run is no period
                 Periods.unclear(period, days).ifPresent(file -> unclear.put(period, file));
             }
@@ -159,7 +169,7 @@ final class DatasetCells {
     }
 
     Value value(Aggregate aggregate, Selection line) {
-        Optional<Message> refusal = lack.or(() -> otherUnit(aggregate))
+        Optional<Message> refusal = lack.or(() -> severalYears(aggregate, line))
                 .or(() -> Optional.ofNullable(unclear.get(line.period()))
                         .map(file -> Message.of("figure.undated").with("file", file)));
         if (refusal.isPresent()) {
@@ -182,26 +192,27 @@ final class DatasetCells {
         return unknown.isEmpty() ? withRatios(aggregate, chosen) : unmatched();
     }
 
-    /** Present if another dataset states a scale or currency that no column of the figure's own has. */
-    private Optional<Message> otherUnit(Aggregate aggregate) {
-        if (keys.isOwn()
-                || aggregate.kind() == Aggregate.Kind.COUNT
-                || aggregate.term().type() != RowTerm.Type.NUMBER) {
-            return Optional.empty();
-        }
-        return otherUnits.computeIfAbsent(aggregate.term(), term -> {
-            List<StatedUnit> ours = OverviewColumns.numbers(own.columns()).stream()
-                    .flatMap(column -> StatedUnit.of(own, column.name()).stream())
-                    .toList();
-            return term.columns().stream()
-                    .flatMap(column -> StatedUnit.of(rules.contract(), column).stream())
-                    .filter(unit -> !ours.isEmpty() && ours.stream().allMatch(unit::differsFrom))
-                    .findFirst()
-                    .map(unit -> Message.of("figure.other-unit")
-                            .with("dataset", rules.contract().title())
-                            .with("unit", unit.text())
-                            .with("own", ours.get(0).text()));
-        });
+    /** Plans of several years add up and balances do not, but a contract takes the last value of both. */
+    private Optional<Message> severalYears(Aggregate aggregate, Selection line) {
+        return ofSeveralYears.contains(line.period())
+                        && aggregate.kind() == Aggregate.Kind.SUM
+                        && rules.takesOneTime(aggregate.measure())
+                ? Optional.of(Message.of("figure.several-years")
+                        .with("dataset", rules.contract().title()))
+                : Optional.empty();
+    }
+
+    /** The units that the columns of an aggregate state, or else the currency that all rows have. */
+    Stream<StatedUnit> units(Aggregate aggregate) {
+        Set<String> inRows = Set.copyOf(keys.units(aggregate.measure().per()).values());
+        Optional<StatedUnit> ofRows = inRows.stream()
+                .findFirst()
+                .filter(any -> inRows.size() == 1 && rules.form().isEmpty())
+                .flatMap(StatedUnit::in);
+        return aggregate.term().columns().stream()
+                .filter(any -> aggregate.kind() != Aggregate.Kind.COUNT
+                        && aggregate.term().type() == RowTerm.Type.NUMBER)
+                .flatMap(column -> StatedUnit.of(rules.contract(), column).or(() -> ofRows).stream());
     }
 
     private Value unmatched() {

@@ -87,7 +87,12 @@ public final class FigureTable {
         Optional<String> period = Optional.of(groups.contains("_day") || groups.contains("_week") ? "day" : "month")
                 .filter(any -> !aggregates.isEmpty() || groups.stream().anyMatch(ReportPlan.TIMES::contains));
         Map<String, DatasetCells> datasets = new HashMap<>();
-        datasets.put(contract.dataset(), new DatasetCells(contract, rows, own, groups, days, period));
+        boolean needsFiles = groups.contains(FILE)
+                || !aggregates.isEmpty()
+                || figures.stream().anyMatch(figure -> !figure.parameters().isEmpty())
+                || own.stream()
+                        .anyMatch(each -> each.kind() == Aggregate.Kind.FIRST || each.kind() == Aggregate.Kind.LAST);
+        datasets.put(contract.dataset(), new DatasetCells(contract, rows, own, groups, days, period, needsFiles));
         List<String> matched = rows.areChosen() || groups.contains(FILE)
                 ? Stream.concat(groups.stream(), Stream.of(SENDER)).toList()
                 : groups;
@@ -99,7 +104,8 @@ public final class FigureTable {
                         its,
                         matched,
                         Days.ALL,
-                        Optional.of("day"))));
+                        Optional.of("day"),
+                        true)));
         return new FigureTable(List.copyOf(figures), rows, days, datasets, Map.of());
     }
 
@@ -128,6 +134,7 @@ public final class FigureTable {
         Days requested = new Days( // an open period ends with the months that were delivered
                 days.first().equals(LocalDate.MIN) ? delivered.first() : days.first(),
                 days.last().equals(LocalDate.MAX) ? delivered.last() : days.last());
+        List<Optional<Value>> refusals = figures.stream().map(this::otherUnit).toList();
         List<Line> lines = new ArrayList<>();
         for (List<Cell> all : own.grouped(own.all(), outer).values()) {
             List<Cell> period = own.current(all);
@@ -144,13 +151,42 @@ public final class FigureTable {
                                 .without(group -> group.equals(UNIT) && !own.hasUnits());
                         lines.add(new Line(
                                 keys,
-                                figures.stream()
-                                        .map(figure -> value(figure, line, cells, covered))
+                                IntStream.range(0, figures.size())
+                                        .mapToObj(i -> refusals.get(i)
+                                                .orElseGet(() -> value(figures.get(i), line, cells, covered)))
                                         .toList()));
                     });
         }
         lines.sort(order(groups));
         return lines;
+    }
+
+    /** Present if a figure takes another scale or currency from another dataset than from the rest of its columns. */
+    private Optional<Value> otherUnit(Figure figure) {
+        for (String other : figure.datasets()) {
+            Predicate<Aggregate> isIts = aggregate -> aggregate.dataset().equals(other);
+            for (Aggregate aggregate : figure.all(Aggregate.class).filter(isIts).toList()) {
+                for (StatedUnit unit : units(aggregate).toList()) {
+                    Optional<StatedUnit> rival = unit.rival(
+                            figure.all(Aggregate.class)
+                                    .filter(isIts.negate())
+                                    .flatMap(this::units)
+                                    .toList(),
+                            figure.own());
+                    if (rival.isPresent()) {
+                        return Optional.of(new Value.Missing(Message.of("figure.other-unit")
+                                .with("dataset", aggregate.rules().contract().title())
+                                .with("unit", unit.text())
+                                .with("own", rival.get().text())));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Stream<StatedUnit> units(Aggregate aggregate) {
+        return Objects.requireNonNull(datasets.get(aggregate.dataset())).units(aggregate);
     }
 
     /** A form counts whole or not at all, so it is compared with its own months, wherever the chosen days cut them. */

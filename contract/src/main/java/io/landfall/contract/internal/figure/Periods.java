@@ -57,6 +57,16 @@ final class Periods {
         return years(cell.file());
     }
 
+    /** Whether some cells are of yearly forms, and of more than one year. */
+    static boolean areSeveralYears(List<Cell> cells, TotalRules rules) {
+        return rules.form().filter(form -> form.months() == 12).isPresent()
+                && cells.stream()
+                                .map(cell -> covered(cell, rules, 0))
+                                .distinct()
+                                .count()
+                        > 1;
+    }
+
     private static Days years(DatasetRows.File file) {
         List<Integer> years = YEAR.matcher(file.name())
                 .results()

@@ -1,35 +1,41 @@
 package io.landfall.contract.internal.figure;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.internal.words.WordLists;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The scale and the currency that a text names. Each is a key that all its spellings share, or empty. */
 public record StatedUnit(String text, String scale, String currency) {
-    private static final List<Pattern> SCALES = words("thousands?|000s?|тыс|тысяч\\p{L}*|tsd|tausend|[tk]eur"
-            + " millions?|mln|млн|миллион\\p{L}*|mio|millionen billions?|bn|млрд|миллиард\\p{L}*|mrd|milliarden");
-    private static final List<Pattern> CURRENCIES = words("RU[BR]|₽|руб|рубл\\p{L}+|ro?ubles [tk]?EUR|€|euros?|евро"
-            + " GBP|£ JPY|¥ KZT|₸|тг|тенге UAH|₴|грн INR|₹ PLN|zł CNY CHF BYN CAD AUD BRL NZD HKD SGD MXN CZK HUF"
-            + " DKK KRW ILS ZAR USD|(us)?\\$|dollars|долл\\p{L}*");
+    private static final Map<String, String> SCALES = WordLists.synonyms("scales");
+    private static final Map<String, String> CURRENCIES = WordLists.synonyms("currencies");
+    private static final Map<String, String> MEASURES = WordLists.synonyms("measures");
 
-    private static List<Pattern> words(String entries) {
-        return Stream.of(entries.split(" ", -1))
-                .map(entry -> Pattern.compile("(?iu)(?<![\\p{L}\\d])(" + entry + ")(?!\\p{L})"))
-                .toList();
-    }
+    private static final Pattern WORD = Pattern.compile("(?<![\\p{L}\\d])(\\p{L}+\\$?|\\p{Sc})");
 
-    private static String find(List<Pattern> entries, String text) {
-        return entries.stream()
-                .filter(entry -> entry.matcher(text).find())
-                .map(Pattern::pattern)
-                .findFirst()
-                .orElse("");
-    }
+    /** As in {@code €000s} and {@code kEUR}. */
+    private static final Pattern THOUSANDS = Pattern.compile("(?<![\\p{L}\\d])(000s?|[tk](?=eur\\b))");
 
     private static StatedUnit read(String text) {
-        return new StatedUnit(text, find(SCALES, text), find(CURRENCIES, text));
+        String spelled = THOUSANDS.matcher(WordLists.lower(text)).replaceAll(" thousand ");
+        List<String> words =
+                WORD.matcher(spelled).results().map(MatchResult::group).toList();
+        return new StatedUnit(
+                text,
+                words.stream()
+                        .filter(SCALES::containsKey)
+                        .findFirst()
+                        .map(SCALES::get)
+                        .orElse(""),
+                words.stream()
+                        .map(word -> CURRENCIES.getOrDefault(word, MEASURES.getOrDefault(word, "")))
+                        .filter(CURRENCIES::containsValue)
+                        .findFirst()
+                        .orElse(""));
     }
 
     /** Empty if a head names neither. */
@@ -45,6 +51,17 @@ public record StatedUnit(String text, String scale, String currency) {
                         ? new StatedUnit(unit.text, unit.scale, above.get().currency)
                         : unit)
                 .or(() -> above);
+    }
+
+    /** One of some units that it differs from. Without any, it stands among the numbers of a dataset, and must be like one of these. */
+    Optional<StatedUnit> rival(List<StatedUnit> beside, DatasetContract among) {
+        if (!beside.isEmpty()) {
+            return beside.stream().filter(this::differsFrom).findFirst();
+        }
+        List<StatedUnit> all = OverviewColumns.numbers(among.columns()).stream()
+                .flatMap(column -> of(among, column.name()).stream())
+                .toList();
+        return all.stream().findFirst().filter(any -> all.stream().allMatch(this::differsFrom));
     }
 
     private boolean isPlain() {

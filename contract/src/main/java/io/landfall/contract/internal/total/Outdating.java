@@ -43,7 +43,9 @@ public record Outdating(ReportBasis basis, LocalDate lastDay, boolean hasAllFile
         LEFT_OUT,
         ARRIVED,
         /** Other rows of it count now. */
-        DISPLACED
+        DISPLACED,
+        /** Other rows count in a dataset that figures have read. Its cause has the title, and names no file. */
+        OTHER_DATASET
     }
 
     /** A file by a generation, and the name of the file that replaced it, if one did. */
