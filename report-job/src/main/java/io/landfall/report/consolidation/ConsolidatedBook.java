@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellPropertyType;
@@ -41,6 +42,8 @@ final class ConsolidatedBook {
     private static final int UNITS_A_CHARACTER = 256;
     private static final int MAX_NAME_LENGTH = 31;
     private static final int NOTE_POINTS = 9;
+    private static final int MAX_LABEL_WIDTH = 60;
+    private static final int MAX_ROW_POINTS = 409;
 
     private final XSSFWorkbook workbook = new XSSFWorkbook();
     private final CellStyle note = workbook.createCellStyle();
@@ -81,9 +84,11 @@ final class ConsolidatedBook {
                 .forEach(cell -> CellUtil.setCellStyleProperty(cell, CellPropertyType.WRAP_TEXT, true));
         List<Message> ofCells = new FigureCells(design, scales, sheet, totals).write();
         design.figures().keySet().forEach(column -> fit(sheet, column));
+        design.lines().keySet().forEach(row -> sheet.getRow(row).forEach(ConsolidatedBook::fitLabel));
         sheet.createRow(area.getLastRow() + 1);
         notes.forEach(text -> note(sheet, text));
         ofCells.forEach(text -> note(sheet, text.in(language)));
+        sheet.forEach(this::fitHeight);
     }
 
     /** The same sheets give the same bytes. */
@@ -174,14 +179,65 @@ final class ConsolidatedBook {
             if (lacksFormat(cell)) {
                 CellUtil.setCellStyleProperty(cell, CellPropertyType.DATA_FORMAT, format);
             }
-            int last = sheet.getMergedRegions().stream()
-                    .filter(merged -> merged.isInRange(cell))
-                    .mapToInt(CellRangeAddress::getLastColumn)
-                    .reduce(column, Math::max);
-            int needed = Math.min(shown.formatCellValue(cell).length() + 2, 40) * UNITS_A_CHARACTER;
-            sheet.setColumnWidth(
-                    column, sheet.getColumnWidth(column) + Math.max(0, needed - width(sheet, column, last)));
+            widen(cell, Math.min(shown.formatCellValue(cell).length() + 2, 40));
         }
+    }
+
+    /** A label is cut off where the next cell is filled. */
+    private static void fitLabel(Cell cell) {
+        if (cell.getCellType() == CellType.STRING && !cell.getCellStyle().getWrapText()) {
+            Cell next = cell.getRow().getCell(cell.getColumnIndex() + 1);
+            if (next != null && next.getCellType() != CellType.BLANK) {
+                widen(cell, Math.min(cell.getStringCellValue().length() + 1, MAX_LABEL_WIDTH));
+            }
+        }
+    }
+
+    private static void widen(Cell cell, int characters) {
+        Sheet sheet = cell.getSheet();
+        int lacking = characters * UNITS_A_CHARACTER - width(sheet, extent(cell));
+        sheet.setColumnWidth(cell.getColumnIndex(), sheet.getColumnWidth(cell.getColumnIndex()) + Math.max(0, lacking));
+    }
+
+    /** Spreadsheets don't fit a row to merged cells, and LibreOffice may print wrapped text in one line's height. A lent height stays. */
+    private void fitHeight(Row row) {
+        if (row.getHeight() != row.getSheet().getDefaultRowHeight()) {
+            return;
+        }
+        for (Cell cell : row) {
+            if (cell.getCellType() == CellType.STRING && cell.getCellStyle().getWrapText()) {
+                CellRangeAddress extent = extent(cell);
+                int points = Math.max(
+                        1,
+                        workbook.getFontAt(cell.getCellStyle().getFontIndex()).getFontHeightInPoints());
+                int characters = width(row.getSheet(), extent)
+                        * workbook.getFontAt(0).getFontHeightInPoints()
+                        / points
+                        / UNITS_A_CHARACTER;
+                float below =
+                        (extent.getLastRow() - row.getRowNum()) * row.getSheet().getDefaultRowHeightInPoints();
+                // Many letters are wider than the digit by which a column is measured.
+                float needed =
+                        lines(cell.getStringCellValue(), Math.max(1, characters * 9 / 10)) * (points + 4f) - below;
+                if (needed > row.getHeightInPoints()) {
+                    row.setHeightInPoints(Math.min(needed, MAX_ROW_POINTS));
+                }
+            }
+        }
+    }
+
+    /** A line ends behind its last whole word, or within a word that is too long. */
+    private static int lines(String text, int characters) {
+        Pattern line = Pattern.compile("(?=\\S)(?:.{1," + characters + "}(?!\\S)|.{" + characters + "})");
+        return (int) line.matcher(text).results().count();
+    }
+
+    /** The cell with those that are merged with it. */
+    private static CellRangeAddress extent(Cell cell) {
+        return cell.getSheet().getMergedRegions().stream()
+                .filter(merged -> merged.isInRange(cell))
+                .findFirst()
+                .orElse(CellRangeAddress.valueOf(cell.getAddress().formatAsString()));
     }
 
     private static boolean lacksFormat(Cell cell) {
@@ -197,18 +253,17 @@ final class ConsolidatedBook {
         return digits > 3 ? 2 : digits;
     }
 
-    private static int width(Sheet sheet, int first, int last) {
-        return IntStream.rangeClosed(first, last).map(sheet::getColumnWidth).sum();
+    private static int width(Sheet sheet, CellRangeAddress cells) {
+        return IntStream.rangeClosed(cells.getFirstColumn(), cells.getLastColumn())
+                .map(sheet::getColumnWidth)
+                .sum();
     }
 
-    /** Spreadsheets don't fit the height of merged cells to their text. */
     private void note(Sheet sheet, String text) {
         Row row = sheet.createRow(sheet.getLastRowNum() + 1);
         row.createCell(0).setCellStyle(note);
         text(row.getCell(0), text);
         sheet.addMergedRegionUnsafe(new CellRangeAddress(row.getRowNum(), row.getRowNum(), 0, area.getLastColumn()));
-        int lines = 1 + text.length() * UNITS_A_CHARACTER / (1 + width(sheet, 0, area.getLastColumn()));
-        row.setHeightInPoints(Math.min(lines, 30) * (NOTE_POINTS + 4f));
     }
 
     /** It stays a text also when a person edits its cell. */

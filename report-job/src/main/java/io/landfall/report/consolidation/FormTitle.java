@@ -25,8 +25,9 @@ final class FormTitle {
                     + "|(?:(?:USD|EUR|GBP) )?(?:thousand|million)s?(?: of \\p{L}+| USD| EUR| GBP)?"
                     + "|(?:USD|EUR|GBP|[$€£]) ?['’]?000s?|k?(?:USD|EUR|GBP))"));
     /** Numbers that name the form, its year, or the order that prescribes it. */
-    private static final Pattern REFERENCE = Pattern.compile("(?iu)(?:№|"
-            + PeriodText.word("форма|приложение|раздел|таблица|ОКУД|form|annex|section|table|no\\.") + ") ?\\S+|"
+    private static final Pattern REFERENCE = Pattern.compile("(?iu)(?:(?:№|"
+            + PeriodText.word("форма|приложение|раздел|таблица|ОКУД|form|annex|section|table|no\\.")
+            + ")\\h?){1,2}\\S+|"
             + PeriodText.word("от|dated") + " \\d\\d?[. ]\\S+|(?<![\\d.,])20\\d\\d(?![.,]?\\d)");
 
     private static final Pattern NUMBER_OR_PERSON = Pattern.compile(

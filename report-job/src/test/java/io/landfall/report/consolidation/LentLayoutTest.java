@@ -120,6 +120,27 @@ class LentLayoutTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Форма № М-7", "Приложение № 2", "Form No. 12"})
+    void keepsTheNumberOfTheForm(String number) throws IOException {
+        SentForm lender = sent(true, "North", FORM.replace("£'000", number));
+
+        assertThat(TestSheets.lines(report(lender, Optional.empty()), 0).get(0)).endsWith("|" + number);
+    }
+
+    @Test
+    void makesRoomForLongHeadsAndLabels() throws IOException {
+        SentForm lender = sent(true, "North", FORM.replace("Year to date", "Costs since start"));
+        lender.sheet().orElseThrow().setColumnWidth(0, 2 * 256);
+
+        try (Workbook book = WorkbookFactory.create(new ByteArrayInputStream(report(lender, Optional.empty())))) {
+            Sheet sheet = book.getSheetAt(0);
+            assertThat(sheet.getColumnWidth(0)).isGreaterThan("Tyres".length() * 256);
+            assertThat(sheet.getRow(3).getHeightInPoints())
+                    .isEqualTo(3 * sheet.getRow(4).getHeightInPoints());
+        }
+    }
+
     @Test
     void namesATotalThatItsPartsDoNotGive() throws IOException {
         totals.put("All", List.of(60, 43));
