@@ -1,6 +1,6 @@
 @import io.landfall.bot.receipt.Receipt
 @param Receipt receipt
-<div class="receipt${receipt.hasWrongCells() ? " wrong-cells" : ""}">
+<div class="receipt">
   <p><strong>${receipt.headline()}</strong></p>
   @if(!receipt.lines().isEmpty())
     <table>

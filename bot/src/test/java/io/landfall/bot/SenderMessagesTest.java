@@ -177,7 +177,15 @@ class SenderMessagesTest {
                         .reasons()
                         .get(0));
 
-        assertThat(mails()).singleElement().asString().contains("does not add up", "Cell G7", "21,300.5", "1350");
+        assertThat(mails())
+                .singleElement()
+                .asString()
+                .contains("does not add up", "Cell G7", "21,300.5", "1350")
+                .doesNotContain("Total of Amount");
+        assertThat(offices.ask("GET", new LinkedOffices(offices).link("North"), "")
+                        .body())
+                .contains("Cell G7", ">needs correction<")
+                .doesNotContain(">accepted<");
     }
 
     @Test

@@ -231,7 +231,8 @@ public final class LinkPage implements WebFeature {
         return new Listed(
                 file.file().fileId(),
                 name(visit, file.file().name()),
-                ReceiptWriter.outcome(file),
+                // Wrong cells need correction, as rejected rows do.
+                ReceiptWriter.wrongCells(file).isEmpty() ? ReceiptWriter.outcome(file) : ShownState.PARTLY,
                 file.known().arrivedAt());
     }
 

@@ -8,10 +8,8 @@ import java.util.List;
  * @param lines rows, period and totals
  * @param remarks what was left out, or why the file was not taken
  * @param isComplete false while period and totals are still to come
- * @param hasWrongCells whether it is of a form that does not add up
  */
-public record Receipt(
-        String headline, List<Line> lines, List<String> remarks, boolean isComplete, boolean hasWrongCells) {
+public record Receipt(String headline, List<Line> lines, List<String> remarks, boolean isComplete) {
     /** Copies the lists. */
     public Receipt {
         lines = List.copyOf(lines);

@@ -45,8 +45,7 @@ public final class ReceiptWriter {
                     texts.get("return.headline"),
                     List.of(),
                     List.of(returned.get().comment()),
-                    true,
-                    false);
+                    true);
         }
         ShownState outcome = outcome(file);
         List<Receipt.Line> lines = new ArrayList<>();
@@ -60,6 +59,8 @@ public final class ReceiptWriter {
             isComplete = known.isPresent();
             // Totals of only some rows would be wrong, and would show which keys other files have.
             known.filter(sums -> sums.rows() == file.rows().stored())
+                    // The lines of a form would push its wrong cells out of sight.
+                    .filter(any -> wrongCells(file).isEmpty())
                     .ifPresent(sums -> lines.addAll(figures(file, sums, texts)));
         }
         List<String> sentences = remarks.stream()
@@ -84,12 +85,11 @@ public final class ReceiptWriter {
                 sentences.isEmpty() && outcome.is(ShownState.FAILED, ShownState.WAITING)
                         ? List.of(texts.get("receipt.ask"))
                         : sentences,
-                isComplete,
-                !wrongCells(file).isEmpty());
+                isComplete);
     }
 
     /** Where a form that counts does not add up, unless the owner has confirmed it. */
-    static List<Message> wrongCells(FileView file) {
+    public static List<Message> wrongCells(FileView file) {
         return file.unusual().stream()
                 .filter(any -> file.counts())
                 .flatMap(note -> CheckList.wrongCells(note).stream())
