@@ -42,6 +42,7 @@
     </form>
   @endif
   @if(only.isPresent())
+    <div data-load="/datasets/${name}/reports/periods"></div>
     <p class="actions">
       <a class="button senders" href="/datasets/${name}/builder">${texts.get("forms.build")}</a>
       @template.forms.upload(texts = texts, dataset = name)

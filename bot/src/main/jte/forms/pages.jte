@@ -5,6 +5,7 @@
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.event.EventData.Document
 @import io.landfall.contract.form.saved.FormVersion
+@import io.landfall.contract.internal.figure.FormColumns
 @import io.landfall.contract.internal.form.FormExample
 @import java.util.List
 @import java.util.Optional
@@ -22,7 +23,11 @@
   @if(isReport)<p>${texts.get("forms.is-report")}</p>@endif
   <p class="actions">
     <label class="button senders">${texts.get("forms.upload")}<input type="file" accept=".docx,.xlsx" data-form="${home}/forms/${form.form()}" data-wait="${texts.get("forms.checking")}"></label>
-    <a class="button" href="${home}/marks">${texts.get("forms.marks")}</a>
+    @if(form.files().contains(FormColumns.FILE))
+      <a class="button senders" href="${home}/forms/${form.form()}/columns">${texts.get("forms.columns")}</a>
+    @else
+      <a class="button" href="${home}/marks">${texts.get("forms.marks")}</a>
+    @endif
     <a class="button" href="${home}/forms">${texts.get("forms.page")}</a>
   </p>
   <div data-load="${home}/marks/mistakes"></div>
@@ -39,6 +44,7 @@
     @endif
     <button class="main">${texts.get("report.make")}</button>
   </form>
+  <div data-load="${home}/reports/periods?form=${form.form()}"></div>
   @if(newest.isPresent())
     !{Reports.Made made = newest.get(); String address = "/reports/" + made.report().reportId();}
     <section id="filled" data-key="${made.report().reportId()}">
@@ -47,7 +53,7 @@
         @for(Document document : made.present())<a class="button" href="${address}/${document.kind()}">${document.kind().toUpperCase()}</a>@endfor
       </p>
       @if(made.present().stream().anyMatch(document -> document.kind().equals("pdf")))
-        <iframe src="${address}/pdf#navpanes=0" title="${made.report().title()}"></iframe>
+        <iframe src="${address}/pdf#navpanes=0&amp;view=FitH" title="${made.report().title()}"></iframe>
       @endif
     </section>
   @endif

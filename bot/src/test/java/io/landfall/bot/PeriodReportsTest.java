@@ -133,6 +133,21 @@ class PeriodReportsTest {
         assertThat(page("/reports")).doesNotContain("Being made");
     }
 
+    @Test
+    void offersTheMonthQuarterAndYearOfTheNewestRows() throws Exception {
+        store("north.csv", "2025-12", "2026-02");
+
+        String offers = page(Offices.PAGE + "/reports/periods?form=board")
+                .replaceAll("<input type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)\">", "$1=$2")
+                .replaceAll("(<[^>]*>|\\s)+", " ");
+
+        assertThat(offers)
+                .containsSubsequence(
+                        "form=board from=2026-02-01 to=2026-02-28 February 2026",
+                        "form=board from=2026-01-01 to=2026-03-31 Q1 2026",
+                        "form=board from=2026-01-01 to=2026-12-31 2026");
+    }
+
     private String page(String path) throws Exception {
         return offices.ask("GET", path, "").body();
     }

@@ -16,6 +16,8 @@ import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.form.FormExample;
 import io.landfall.contract.internal.form.FormMistakes;
+import io.landfall.contract.internal.history.CalendarPeriod;
+import io.landfall.contract.internal.history.CalendarPeriod.Length;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.TotalRules;
@@ -28,9 +30,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the author of a Word or Excel form sees: the list of marks, the mistakes of an upload, and the filled pages. */
 public final class MarkPages implements WebFeature {
@@ -69,6 +73,22 @@ public final class MarkPages implements WebFeature {
                 context -> context.redirect("/datasets/"
                         + forms.contract(context).dataset() + "/forms/" + FormRoutes.name(context) + "/pages"));
         routes.get(FormRoutes.FORM + "/pages", this::pages);
+        routes.get("/datasets/{dataset}/reports/periods", this::periods);
+    }
+
+    /** Offers the month, the quarter and the year of the newest rows, so that their days need not be typed. */
+    private void periods(Context context) throws IOException {
+        DatasetContract contract = forms.contract(context);
+        List<CalendarPeriod> periods = example(contract).period().stream()
+                .flatMap(month -> Stream.of(Length.MONTH, Length.QUARTER, Length.YEAR)
+                        .map(length -> CalendarPeriod.on(length, month.last())))
+                .toList();
+        String form = Objects.toString(context.queryParam("form"), "");
+        Pages.show(context, "forms/periods", Map.of("dataset", contract.dataset(), "form", form, "periods", periods));
+    }
+
+    private FormExample example(DatasetContract contract) throws IOException {
+        return FormExample.of(contract, histories.readNewest(contract.dataset(), DatasetState::counting));
     }
 
     private void list(Context context) throws IOException {
@@ -136,6 +156,6 @@ public final class MarkPages implements WebFeature {
                         "isReport",
                         forms.store().reportOf(contract.dataset()).equals(Optional.of(form)),
                         "example",
-                        FormExample.of(contract, histories.readNewest(contract.dataset(), DatasetState::counting))));
+                        example(contract)));
     }
 }

@@ -26,7 +26,12 @@ document.addEventListener("click", ({ target }) => {
   }
 });
 
+document.addEventListener("submit", ({ target }) => {
+  if (target.hasAttribute("data-wait")) {
+    tell(target.getAttribute("data-wait")); // a field with the name "dataset" hides the property of that name
+  }
+});
+
 if (document.getElementById("fill") && !document.getElementById("filled")) {
-  tell(document.getElementById("fill").dataset.wait);
   document.getElementById("fill").requestSubmit();
 }
