@@ -12,6 +12,4 @@
 @if(sender.isEmpty() && period.isPresent())
   @for(var gap : PeriodGap.of(table, period.get()))<small><bdi>${texts.said(gap)}</bdi></small> @endfor
 @endif
-@if(!remarks.isEmpty())
-  <details class="remarked"><summary>${texts.get("overview.remarked")}</summary>@for(var remark : remarks)<p><bdi>${texts.said(remark)}</bdi></p>@endfor</details>
-@endif
+@template.remarks(texts, remarks)

@@ -24,7 +24,7 @@
       @if(view.plan().isPresent() && view.saved().filter(FormVersion::hasOwnTemplate).isPresent())
         <p class="message">${texts.get("forms.own-template")}</p>
       @endif
-      <div class="fields box" id="plan" data-vocabulary="${view.vocabulary()}" data-suggestions="${texts.get("formulas.suggestions")}">
+      <div class="fields panel" id="plan" data-vocabulary="${view.vocabulary()}" data-suggestions="${texts.get("formulas.suggestions")}">
         <label class="whole">${texts.get("forms.period")}<select name="period">@template.editor.options(view.choices("period", List.of(ReportPeriod.Kind.values())), schedule.period().kind().name())</select></label>
         <label data-if="period=DAYS">${texts.get("forms.from")}<input type="date" name="from" value="${schedule.period().from().map(LocalDate::toString).orElse("")}"></label>
         <label data-if="period=DAYS">${texts.get("forms.to")}<input type="date" name="to" value="${schedule.period().to().map(LocalDate::toString).orElse("")}"></label>
@@ -61,7 +61,7 @@
         @endif
       </div>
       <h2>${texts.get("forms.when")}</h2>
-      <div class="box">
+      <div class="panel">
         <div class="fields">
           <label>${texts.get("forms.every")}<select name="every">@template.editor.options(view.choices("every", ScheduleFields.EVERY), times.every())</select></label>
           <label data-if="every=month|quarter|year">${texts.get("forms.day")}<select name="day">@for(int day = 1; day <= 28; day++)<option selected="${day == times.day()}">${day}</option>@endfor</select></label>
@@ -83,7 +83,7 @@
     @if(view.plan().isPresent())
       <section>
         <h2>${texts.get("forms.preview")}</h2>
-        <div id="sheet" class="box" data-address="${home}/builder/preview"></div>
+        <div id="sheet" class="panel" data-address="${home}/builder/preview"></div>
       </section>
     @endif
   </div>

@@ -18,7 +18,7 @@
   <h1><bdi>${form.title()}</bdi></h1>
   <p>${unmatched.isEmpty() ? texts.get("forms.columns.matched") : texts.said(Message.of("consolidated.unmatched").with("lines", unmatched))}</p>
   <p class="hint">${texts.get("forms.columns.intro")}</p>
-  <form id="column-figures" class="box" data-keep data-send="${address}/columns" data-then="${address}/pages">
+  <form id="column-figures" class="panel" data-keep data-send="${address}/columns" data-then="${address}/pages">
     <input type="hidden" name="version" value="${form.number()}">
     @for(FormColumns.Choice column : columns)
       <label><bdi>${column.head()}</bdi>

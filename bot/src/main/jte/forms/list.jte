@@ -28,7 +28,7 @@
   <div data-load="${home}/marks/mistakes"></div>
   @for(List<FormVersion> versions : forms)
     !{FormVersion form = versions.get(0); String address = home + "/forms/" + form.form();}
-    <section class="box saved" data-key="${form.form()}">
+    <section class="panel saved" data-key="${form.form()}">
       <h2><bdi>${form.title()}</bdi> <small>${form.form()}</small></h2>
       @if(form.exists())
         !{boolean isReport = report.equals(Optional.of(form));}
@@ -65,7 +65,7 @@
     </section>
   @endfor
   @for(String name : installed)
-    <section class="box saved">
+    <section class="panel saved">
       <h2>${texts.get("forms.default")} <small>${name}</small></h2>
       <button data-post="${home}/forms/${name}/copy">${texts.get("forms.copy")}</button>
     </section>

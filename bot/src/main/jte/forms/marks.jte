@@ -15,7 +15,7 @@
   <div data-load="/datasets/${contract.dataset()}/marks/mistakes"></div>
   @if(!sheet.published().problem().isEmpty())<p class="message warning">${sheet.published().problem()}</p>@endif
   @for(var topic : sheet.topics().entrySet())
-    <section class="box saved" data-key="${topic.getKey().name()}">
+    <section class="panel saved" data-key="${topic.getKey().name()}">
       <h2>${texts.get("forms.topic." + topic.getKey())}</h2>
       <p class="hint">${texts.get("forms.topic-hint." + topic.getKey())}</p>
       <dl class="form-marks">

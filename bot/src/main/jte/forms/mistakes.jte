@@ -8,7 +8,7 @@
 @param Optional<FormMistakes> refused
 @template.layout(texts = texts, person = person, title = texts.get("forms.marks"), content = @`
   @if(refused.isPresent())
-    <section id="mistakes" class="box saved">
+    <section id="mistakes" class="panel saved">
       <h2>${texts.get("forms.mistakes", refused.get().title())}</h2>
       <ol>
         @for(Message mistake : refused.get().mistakes())<li>${texts.said(mistake)}</li>@endfor

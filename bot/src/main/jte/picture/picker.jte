@@ -8,7 +8,7 @@
 @param List<Map.Entry<String, String>> choices
 @param List<String> ticked = java.util.List.of()
 @param gg.jte.Content content = null
-<details class="picker" id="picture-${name}" data-max="${ChartOptions.MAX_PICKED}" open="${content == null && choices.size() <= ChartOptions.MAX_PICKED}">
+<details class="picker panel" id="picture-${name}" data-max="${ChartOptions.MAX_PICKED}" open="${content == null && choices.size() <= ChartOptions.MAX_PICKED}">
   <summary><bdi>${title}</bdi> <small><span class="picked">${ticked.size()}</span> / ${texts.number(choices.size())}</small></summary>
   @if(choices.size() > ChartOptions.MAX_PICKED)
     <p><input type="text" class="find" placeholder="${texts.get("picture.find")}" aria-label="${texts.get("picture.find")}" autocomplete="off">

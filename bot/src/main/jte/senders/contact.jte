@@ -24,7 +24,7 @@
   @for(MailFailures.Failure mail : unsent)
     @if(mail.affects(contact.email()))<p class="message">${mail.inWords(texts)}</p>@endif
   @endfor
-  <form id="contact" data-send="${home}/senders/contact">
+  <form id="contact" class="panel" data-send="${home}/senders/contact">
     <input type="hidden" name="sender" value="${contact.sender()}">
     <label class="field">${texts.get("contact.email")} <input type="email" name="email" value="${contact.email()}" autocomplete="off"></label>
     @if(!hasMail)<small>${texts.get("contact.no-mail")}</small>@endif

@@ -115,7 +115,7 @@ class OneTotalTest {
         String remark = "Includes files that are in doubt and not confirmed: 2.csv.";
         assertThat(overview())
                 .contains(
-                        "North 700 1 row see the remark " + remark + " 7 1 row 707 2 rows see the remark",
+                        "North 700 1 row 1 remark " + remark + " 7 1 row 707 2 rows 1 remark",
                         "South 9 1 row missing 9 1 row East");
         assertThat(totals("")).contains(remark);
 
