@@ -56,7 +56,6 @@ public final class CommandExecution extends RichAsyncFunction<StageEvent, Claims
         threads.run(
                 Verb.of(command.verb()).orElseThrow(),
                 command.arguments(),
-                control.isLong(command),
                 () -> control.carryOut(event, command),
                 () -> control.refuseAsBusy(event, command),
                 result);

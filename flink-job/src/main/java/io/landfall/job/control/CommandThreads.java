@@ -25,6 +25,10 @@ final class CommandThreads {
     private static final int LONG_AT_ONCE = 2;
     private static final Set<Verb> PREVIEWS = Set.of(Verb.TRY, Verb.MATCH, Verb.CHECK, Verb.REJECTS, Verb.SAMPLE);
 
+    /** The others may take minutes: even {@code land}, for a file with many generations, and {@code include}, since the mount may hang. */
+    private static final Set<Verb> SHORT =
+            Set.of(Verb.PAUSE, Verb.RESUME, Verb.DELETE, Verb.REPLACE, Verb.FAIL, Verb.WITHDRAW);
+
     private final BlockingWork work;
     private final Group proofs;
     private final Group previews;
@@ -48,11 +52,10 @@ final class CommandThreads {
     <O> void run(
             Verb verb,
             Map<String, String> arguments,
-            boolean isLong,
             Callable<O> command,
             Callable<O> refusal,
             ResultFuture<O> result) {
-        Group group = of(verb, isLong);
+        Group group = of(verb, arguments);
         if (!group.places().tryAcquire()) {
             work.run(shortOnes.threads(), () -> List.of(refusal.call()), result);
             return;
@@ -81,13 +84,18 @@ final class CommandThreads {
         };
     }
 
-    private Group of(Verb verb, boolean isLong) {
+    private Group of(Verb verb, Map<String, String> arguments) {
         if (verb == Verb.VERIFY) {
             return proofs;
         }
         if (PREVIEWS.contains(verb)) {
             return previews;
         }
-        return isLong ? longOnes : shortOnes;
+        if (verb == Verb.ACCEPT) {
+            // With answers the contract is drafted again.
+            boolean isLong = Argument.ANSWERS.in(arguments).isPresent() || arguments.containsKey(Argument.CHANGE.key());
+            return isLong ? longOnes : shortOnes;
+        }
+        return SHORT.contains(verb) ? shortOnes : longOnes;
     }
 }

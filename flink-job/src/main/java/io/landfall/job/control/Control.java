@@ -72,6 +72,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 
@@ -79,6 +80,29 @@ import java.util.concurrent.ExecutorService;
  * All verbs, each command carried out once: its answer is kept on HDFS, and given again when the command comes again.
  */
 public final class Control {
+    private static final Set<Verb> CHANGE_FILES = Set.of(
+            Verb.ANSWER,
+            Verb.ATTRIBUTE,
+            Verb.CLOSE,
+            Verb.CONFIRM,
+            Verb.CORRECT,
+            Verb.DROP,
+            Verb.EXTEND,
+            Verb.FAIL,
+            Verb.LAND,
+            Verb.REINSTATE,
+            Verb.REOPEN,
+            Verb.REPLACE,
+            Verb.REPROCESS,
+            Verb.SUBSTITUTE,
+            Verb.UNDO,
+            Verb.UNSUBSTITUTE,
+            Verb.WITHDRAW);
+
+    /** The verbs that do so only with an argument. */
+    private static final Map<Verb, Argument<?>> CHANGE_FILES_WITH =
+            Map.of(Verb.ACCEPT, Argument.CHANGE, Verb.EDIT, Argument.FILE_ID, Verb.PROPOSE, Argument.NAME);
+
     private final Map<String, Handler> verbs;
     private final CommandLog commands;
     private final Clock clock;
@@ -188,9 +212,11 @@ public final class Control {
         }
     }
 
-    /** Whether a command may take minutes. */
-    boolean isLong(Command command) {
-        return verb(command.verb()).isLong(command.arguments());
+    /** Whether a command claims or closes files, which has to be given again when it was answered before. */
+    private static boolean changesFiles(Order order) {
+        Verb verb = Verb.of(order.verb()).orElseThrow();
+        Argument<?> needed = CHANGE_FILES_WITH.get(verb);
+        return needed == null ? CHANGE_FILES.contains(verb) : order.find(needed).isPresent();
     }
 
     private Handler verb(String word) {
@@ -248,7 +274,7 @@ public final class Control {
             Given refused = new Given(order.verb(), order.arguments(), Outcome.REFUSED, message, clock.instant());
             return claims(event, refused, Answer.refused(message));
         }
-        boolean repeats = verb(order.verb()).changesFiles(order.arguments()) && before.outcome() == Outcome.DONE;
+        boolean repeats = before.outcome() == Outcome.DONE && changesFiles(order);
         return claims(event, before, repeats ? carryOut(order) : Answer.done(Message.NONE));
     }
 

@@ -46,7 +46,6 @@ class CommandThreadsTest {
             threads.run(
                     Verb.valueOf(words[0]),
                     arguments,
-                    !verb.equals("PAUSE"),
                     () -> {
                         new CountDownLatch(endless.contains(verb) ? 1 : 0).await();
                         return verb;

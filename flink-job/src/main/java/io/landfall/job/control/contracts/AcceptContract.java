@@ -29,7 +29,6 @@ import io.landfall.job.landing.copy.MoveIntoFolder;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -158,11 +157,5 @@ public final class AcceptContract implements Handler {
         ProposedContract.Question next = proposal.questions().get(proposal.answered());
         String given = proposal.given().stream().map(place -> place + ",").collect(Collectors.joining());
         return new ProposalQuestion(proposal.dataset(), given, next.coded(), next.codedAnswers());
-    }
-
-    /** With answers the contract is drafted again. */
-    @Override
-    public boolean isLong(Map<String, String> arguments) {
-        return Argument.ANSWERS.in(arguments).isPresent();
     }
 }

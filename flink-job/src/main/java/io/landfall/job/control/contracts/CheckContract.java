@@ -57,9 +57,4 @@ public final class CheckContract implements Handler {
             load(other, candidates, loaded);
         }
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

@@ -19,7 +19,6 @@ import io.landfall.job.landing.CommandLog;
 import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,7 +48,7 @@ public final class EditAndReadAgain implements Handler {
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
-        if (!changesFiles(order.arguments())) {
+        if (order.find(Argument.FILE_ID).isEmpty()) {
             return editing.carryOut(order);
         }
         Optional<Plan> before = commands.read(order.id(), PLAN, Plan.class);
@@ -108,15 +107,5 @@ public final class EditAndReadAgain implements Handler {
                 .toList();
         Message done = Message.of("marked.read-again").with("files", all.size());
         return new Answer(saved.outcome(), claimed.answer(done).message(), all, saved.events());
-    }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles(Map<String, String> arguments) {
-        return Argument.FILE_ID.in(arguments).isPresent();
     }
 }

@@ -54,9 +54,4 @@ public final class EditContract implements Handler {
         return Answer.done(isChanged ? Message.of("edit.saved") : Message.of("edit.same"))
                 .with(commits.catchUp(dataset));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

@@ -155,14 +155,4 @@ public final class ExtendContract implements Handler {
             return List.of(); // Only its contract can read it. The new columns become text, which holds every value.
         }
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

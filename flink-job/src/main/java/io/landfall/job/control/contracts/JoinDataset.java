@@ -109,9 +109,4 @@ public final class JoinDataset implements Handler {
                         || parts.length == 1
                         || FolderRules.claims(contract).test(parts[1]));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

@@ -121,9 +121,4 @@ public final class MatchColumns implements Handler {
                 })
                 .toList();
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

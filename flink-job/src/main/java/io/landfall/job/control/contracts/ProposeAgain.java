@@ -119,9 +119,4 @@ public final class ProposeAgain implements Handler {
                 .orElse(column);
         names.put(original, name);
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

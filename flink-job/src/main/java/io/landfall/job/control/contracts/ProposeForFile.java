@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** {@code propose} with the name of a file: drafts its first proposal, with the marks that make it readable. */
@@ -42,7 +41,7 @@ public final class ProposeForFile implements Handler {
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
-        if (!changesFiles(order.arguments())) {
+        if (order.find(Argument.NAME).isEmpty()) {
             return drafting.carryOut(order);
         }
         String listedUnder = order.required(Argument.DATASET);
@@ -66,15 +65,5 @@ public final class ProposeForFile implements Handler {
                 start.withEdit(order.find(Argument.CHANGES).map(Edit::parse).orElse(List.of())));
         commands.keep(order.id(), PROPOSAL, proposed.dataset(), String.class);
         return proposed;
-    }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles(Map<String, String> arguments) {
-        return Argument.NAME.in(arguments).isPresent();
     }
 }

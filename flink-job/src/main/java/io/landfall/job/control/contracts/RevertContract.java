@@ -51,9 +51,4 @@ public final class RevertContract implements Handler {
         contracts.latest();
         return Answer.done(Message.of("edit.reverted")).with(commits.catchUp(dataset));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

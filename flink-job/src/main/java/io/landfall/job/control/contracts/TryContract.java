@@ -155,9 +155,4 @@ public final class TryContract implements Handler {
                                         tried.rejects().stream().limit(3).map(RejectedLine::withPlace))
                                 .toList());
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

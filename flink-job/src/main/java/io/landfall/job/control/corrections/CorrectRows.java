@@ -102,14 +102,4 @@ public final class CorrectRows implements Handler {
         }
         return new Plan(entry.file(), all.writeBeside(hdfs, entry, order.id(), order.verb()), result.message());
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

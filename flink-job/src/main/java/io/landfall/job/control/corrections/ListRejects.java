@@ -47,9 +47,4 @@ public final class ListRejects implements Handler {
                 .with("rows", rows.all())
                 .with("file", entry.file().name()));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

@@ -204,14 +204,4 @@ public final class MergeSpellings implements Handler {
             }
         }
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

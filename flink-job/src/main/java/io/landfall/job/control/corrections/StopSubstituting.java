@@ -96,14 +96,4 @@ public final class StopSubstituting implements Handler {
         }
         return files.toArray(FileRef[]::new);
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

@@ -92,14 +92,4 @@ public final class SubstituteValues implements Handler {
                 .put(replacement.part() ? "part" : "value", replacement.text())
                 .put("by", replacement.by());
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

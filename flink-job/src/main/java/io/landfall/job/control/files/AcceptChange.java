@@ -95,14 +95,4 @@ public final class AcceptChange implements Handler {
                 .with(changes.commit(order, cause, () -> List.of(new Step.Accept(held.number()))))
                 .with(Commits.of(hdfs).catchUp(dataset));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

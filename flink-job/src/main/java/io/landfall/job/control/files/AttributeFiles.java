@@ -159,14 +159,4 @@ public final class AttributeFiles implements Handler {
         return sender.or(() -> entry.sender()
                 .filter(name -> senders.named(name).isEmpty() || !version.id().startsWith(version.path())));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

@@ -64,14 +64,4 @@ public final class ClosePeriod implements Handler {
                 ? Answer.done(done).with(committed)
                 : OrderedChanges.reply(done, committed);
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

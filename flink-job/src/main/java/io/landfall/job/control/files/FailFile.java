@@ -123,11 +123,6 @@ public final class FailFile implements Handler {
                 Message.of("command.fail.closed").with("file", name).with("status", inWords(newest.status())));
     }
 
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
-
     private static Message inWords(Status status) {
         return switch (status) {
             case SEALED -> Message.of("command.status.sealed");

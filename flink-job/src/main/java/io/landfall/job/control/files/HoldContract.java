@@ -19,7 +19,6 @@ import io.landfall.job.ledger.Commits;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Wraps a verb that changes the contract. A contract that a closed period keeps out of force becomes a held change. */
@@ -74,15 +73,5 @@ public final class HoldContract implements Handler {
         } catch (ImpossibleStepException e) {
             throw new RefusedException(e.coded());
         }
-    }
-
-    @Override
-    public boolean isLong(Map<String, String> arguments) {
-        return verb.isLong(arguments);
-    }
-
-    @Override
-    public boolean changesFiles(Map<String, String> arguments) {
-        return verb.changesFiles(arguments);
     }
 }

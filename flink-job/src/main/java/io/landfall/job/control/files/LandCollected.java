@@ -31,17 +31,6 @@ public final class LandCollected implements Handler {
         this.inputs = new ClaimCollected(hdfs);
     }
 
-    /** A file with many generations takes its time. */
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
-
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);

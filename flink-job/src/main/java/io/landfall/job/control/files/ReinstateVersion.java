@@ -68,14 +68,4 @@ public final class ReinstateVersion implements Handler {
         return version.orElseThrow(() ->
                 new RefusedException(Message.of("command.reinstate.unknown").with("generation", generation)));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

@@ -114,9 +114,4 @@ public final class ReplaceFile implements Handler {
             throw new RefusedException(e.coded());
         }
     }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

@@ -158,14 +158,4 @@ public final class ReprocessFiles implements Handler {
         FileRef file = one.claims().get(one.claims().size() - 1).files().get(0).file();
         return one.answer(Message.of("reprocess.one").with("file", file.name()).with("generation", file.generation()));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

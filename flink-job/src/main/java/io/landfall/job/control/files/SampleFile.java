@@ -32,9 +32,4 @@ public final class SampleFile implements Handler {
                 .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
         return Answer.done(SampleRequest.write(hdfs, files, version));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

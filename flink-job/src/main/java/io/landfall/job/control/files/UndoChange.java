@@ -127,14 +127,4 @@ public final class UndoChange implements Handler {
         commands.keep(order.id(), REVERTED, true, Boolean.class);
         contracts.latest();
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

@@ -107,9 +107,4 @@ public final class VerifyFiles implements Handler {
         return Answer.done(
                 Message.of("verify.done").with("what", what).with("rows", rows).with("leftOut", left));
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

@@ -222,9 +222,4 @@ public final class WithdrawFile implements Handler {
     private Message withAdvice(Message what) {
         return Message.of("command.withdraw.done").with("what", what).with("time", Words.duration(eraseAfter));
     }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

@@ -34,9 +34,4 @@ public final class CleanUp implements Handler {
         }
         return janitor.sweep(older, order.isOn(Argument.DRY_RUN)).answer();
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

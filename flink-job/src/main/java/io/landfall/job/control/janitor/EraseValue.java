@@ -192,9 +192,4 @@ public final class EraseValue implements Handler {
         paths.addAll(find.elsewhere("control/answers", Layout.answers(dataset)::equals));
         return paths;
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
 }

@@ -234,14 +234,4 @@ public final class AnswerQuestion implements Handler {
         }
         return Words.first(words);
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

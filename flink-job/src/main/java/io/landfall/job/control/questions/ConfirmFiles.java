@@ -106,14 +106,4 @@ public final class ConfirmFiles implements Handler {
         answers.put(Unusual.questionId(entry.file()), Unusual.FINE);
         return new Terms(entry.contractSha256(), entry.corrections(), answers, Map.of(), true);
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }

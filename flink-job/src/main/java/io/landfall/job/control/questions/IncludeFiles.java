@@ -105,9 +105,4 @@ public final class IncludeFiles implements Handler {
             throw new RefusedException(missing);
         }
     }
-
-    @Override
-    public boolean isLong() {
-        return true; // the mount may hang
-    }
 }

@@ -133,14 +133,4 @@ public final class ReopenQuestion implements Handler {
         }
         return new Plan(files, questions, lasting, change);
     }
-
-    @Override
-    public boolean isLong() {
-        return true;
-    }
-
-    @Override
-    public boolean changesFiles() {
-        return true;
-    }
 }
