@@ -3,7 +3,7 @@ package io.landfall.cli.operation;
 import io.landfall.cli.context.CommandContext;
 import io.landfall.cli.job.AnswerOptions;
 import io.landfall.contract.event.DeploymentVerb;
-import io.landfall.deployer.InvalidRequestException;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.deployer.Release;
 import io.landfall.deployer.ReleaseStore;
 import io.landfall.deployer.status.Installation;
@@ -76,7 +76,7 @@ public final class RedeployCommand implements Callable<Integer> {
             new ReleaseStore(installation.connections().webHdfs(), installation.releases()).keep(release);
             context.terminal().say("release " + release.id());
             return release.id();
-        } catch (InvalidRequestException e) {
+        } catch (RefusedException e) {
             throw Refusal.wrongInput(String.valueOf(e.getMessage()));
         }
     }

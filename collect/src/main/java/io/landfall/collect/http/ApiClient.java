@@ -3,10 +3,10 @@ package io.landfall.collect.http;
 import io.landfall.collect.http.ApiAnswer.Content;
 import io.landfall.collect.http.ApiAnswer.Later;
 import io.landfall.collect.http.ApiAnswer.Refused;
-import io.landfall.collect.http.ApiSecrets.NoSecretException;
 import io.landfall.collect.http.PublicAddresses.NotPublicException;
 import io.landfall.collect.login.Login;
 import io.landfall.collect.login.Logins;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.settings.OutboundProxy;
@@ -149,7 +149,7 @@ public final class ApiClient implements AutoCloseable {
                 }
             }
             return new Refused(Message.of("collect.many-redirects"));
-        } catch (NoSecretException e) {
+        } catch (RefusedException e) {
             return new Refused(e.coded());
         } catch (NotPublicException e) {
             return new Refused(Message.of("collect.private-host")
@@ -203,7 +203,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private Step send(URI address, Map<String, String> headers, String host, Optional<Login> login)
-            throws IOException, NoSecretException {
+            throws IOException, RefusedException {
         HttpGet get = new HttpGet(address);
         for (Map.Entry<String, String> header : headers.entrySet()) {
             get.setHeader(header.getKey(), secrets.fill(header.getValue(), host, secret -> secret));

@@ -1,5 +1,6 @@
 package io.landfall.collect.http;
 
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
@@ -25,23 +26,6 @@ public final class ApiSecrets {
     }
 
     private record Secret(String host, String value) {}
-
-    /** A secret that a contract names is not set, or is for another host. */
-    static final class NoSecretException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        private final Message coded;
-
-        private NoSecretException(Message message) {
-            super(message.english());
-            this.coded = message;
-        }
-
-        /** The message for any language. */
-        Message coded() {
-            return coded;
-        }
-    }
 
     /**
      * Reads secrets from lines such as {@code weather@api.example.com=12ab34}.
@@ -83,12 +67,12 @@ public final class ApiSecrets {
      * @param host that the text is sent to
      * @param written how a secret is written there
      */
-    String fill(String text, String host, UnaryOperator<String> written) throws NoSecretException {
+    String fill(String text, String host, UnaryOperator<String> written) throws RefusedException {
         TextTemplate template = new TextTemplate(text);
         for (String variable : template.variables()) {
             if (secret(variable, host) == null) {
                 String name = variable.substring(ApiSource.SECRET.length());
-                throw new NoSecretException(Message.of("collect.no-secret")
+                throw new RefusedException(Message.of("collect.no-secret")
                         .with("name", name)
                         .with("host", host)
                         .with("setting", Setting.API_SECRETS.variable()));

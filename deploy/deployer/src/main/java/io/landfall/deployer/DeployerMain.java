@@ -2,6 +2,7 @@ package io.landfall.deployer;
 
 import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
@@ -110,7 +111,7 @@ public final class DeployerMain implements Callable<Integer> {
 
     /** Returns when its thread is interrupted. */
     @Override
-    public Integer call() throws IOException, InvalidRequestException {
+    public Integer call() throws IOException, RefusedException {
         Release own = Release.of(Files.isDirectory(jar) ? Release.newestIn(jar) : jar);
         try {
             while (!createTopics()) {

@@ -8,6 +8,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.RedeployStep;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.flink.StartException;
@@ -180,11 +181,11 @@ final class DeployerService {
                     requests.read(event, verb.get(), command, last.get().result(), log.behind(0), clock.instant());
             Optional<Message> refusal = upgrade.refusal(step.wanted().release());
             if (refusal.isPresent()) {
-                throw new InvalidRequestException(refusal.get());
+                throw new RefusedException(refusal.get());
             }
             log.add(step);
             LOG.info("{}", describe(step));
-        } catch (InvalidRequestException e) {
+        } catch (RefusedException e) {
             refuse(event, verb.get(), e.coded());
         }
     }

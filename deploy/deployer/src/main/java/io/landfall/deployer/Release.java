@@ -1,5 +1,6 @@
 package io.landfall.deployer;
 
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Sha256;
 import io.landfall.deployer.terminal.Refusal;
@@ -46,7 +47,7 @@ public record Release(String id, Path jar, List<String> stateful) {
      * @throws IOException if it can't be read
      * @throws ImpossibleRequestException if it is no jar of Landfall's streaming job
      */
-    public static Release of(Path jar) throws IOException, InvalidRequestException {
+    public static Release of(Path jar) throws IOException, RefusedException {
         try (JarFile file = new JarFile(jar.toFile())) {
             Properties version = new Properties();
             try (InputStream in = open(file, VERSION).orElseThrow(() -> notOurs(jar))) {
@@ -65,7 +66,7 @@ public record Release(String id, Path jar, List<String> stateful) {
             }
             return new Release(id, jar, stateful);
         } catch (ZipException e) {
-            throw new InvalidRequestException(
+            throw new RefusedException(
                     Message.of("deploy.no-jar").with("path", jar).with("error", e.getMessage()));
         }
     }
@@ -96,8 +97,8 @@ public record Release(String id, Path jar, List<String> stateful) {
         }
     }
 
-    private static InvalidRequestException notOurs(Path jar) {
-        return new InvalidRequestException(
+    private static RefusedException notOurs(Path jar) {
+        return new RefusedException(
                 Message.of("deploy.other-jar").with("path", jar).with("entry", STATEFUL));
     }
 

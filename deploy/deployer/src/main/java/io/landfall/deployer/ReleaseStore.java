@@ -1,6 +1,7 @@
 package io.landfall.deployer;
 
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import java.io.IOException;
@@ -62,13 +63,13 @@ public final class ReleaseStore {
      * @param meant its id, or the beginning of it
      * @throws ImpossibleRequestException if there is none, or more than one
      */
-    String find(String meant) throws IOException, InterruptedException, InvalidRequestException {
+    String find(String meant) throws IOException, InterruptedException, RefusedException {
         List<String> ids = list().stream().map(Kept::id).toList();
         List<String> fitting = ids.contains(meant)
                 ? List.of(meant)
                 : ids.stream().filter(id -> id.startsWith(meant)).toList();
         if (meant.isEmpty() || fitting.size() != 1) {
-            throw new InvalidRequestException(Message.of("common.choices")
+            throw new RefusedException(Message.of("common.choices")
                     .with(
                             "problem",
                             fitting.isEmpty()
@@ -90,7 +91,7 @@ public final class ReleaseStore {
         }
         try {
             return Release.of(jar);
-        } catch (InvalidRequestException e) {
+        } catch (RefusedException e) {
             throw new IOException(e.getMessage(), e);
         }
     }

@@ -3,6 +3,7 @@ package io.landfall.deployer;
 import io.landfall.contract.event.DeploymentVerb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.time.Instant;
@@ -38,7 +39,7 @@ final class WantedRelease {
             DeployedRelease now,
             List<Deployment> history,
             Instant time)
-            throws IOException, InterruptedException, InvalidRequestException {
+            throws IOException, InterruptedException, RefusedException {
         Map<String, String> arguments = command.arguments();
         DeployedRelease wanted = switch (verb) {
             case REDEPLOY -> redeployed(arguments, now);
@@ -58,7 +59,7 @@ final class WantedRelease {
     }
 
     private DeployedRelease redeployed(Map<String, String> arguments, DeployedRelease now)
-            throws IOException, InterruptedException, InvalidRequestException {
+            throws IOException, InterruptedException, RefusedException {
         String meant = arguments.get("release");
         if (meant == null) {
             releases.keep(own);
@@ -69,7 +70,7 @@ final class WantedRelease {
     }
 
     private DeployedRelease rolledBack(Map<String, String> arguments, DeployedRelease now, List<Deployment> history)
-            throws IOException, InterruptedException, InvalidRequestException {
+            throws IOException, InterruptedException, RefusedException {
         String meant = arguments.get("release");
         if (meant != null) {
             return new DeployedRelease(releases.find(meant), false, now.rescaled());
@@ -83,17 +84,16 @@ final class WantedRelease {
         if (arguments.containsKey("savepoint")) {
             return now;
         }
-        throw new InvalidRequestException(
-                Message.of("deploy.no-earlier-release").with("release", now.release()));
+        throw new RefusedException(Message.of("deploy.no-earlier-release").with("release", now.release()));
     }
 
     /** One that the deployer has written, by its path or the last name of it. */
-    private static String savepoint(String meant, List<Deployment> history) throws InvalidRequestException {
+    private static String savepoint(String meant, List<Deployment> history) throws RefusedException {
         return history.stream()
                 .flatMap(step -> step.savepoint().stream())
                 .filter(path -> path.equals(meant) || path.endsWith("/" + meant))
                 .findFirst()
-                .orElseThrow(() -> new InvalidRequestException(
+                .orElseThrow(() -> new RefusedException(
                         Message.of("deploy.unknown-savepoint").with("savepoint", meant)));
     }
 }

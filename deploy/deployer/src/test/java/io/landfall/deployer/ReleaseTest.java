@@ -3,6 +3,7 @@ package io.landfall.deployer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.internal.refusal.RefusedException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -43,11 +44,11 @@ class ReleaseTest {
         Path hostile = jar("hostile.jar", Map.of(VERSION, "version=../../etc\n", STATEFUL, "seal-file\n"));
 
         assertThatThrownBy(() -> Release.of(text))
-                .isInstanceOf(InvalidRequestException.class)
+                .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("notes.jar is no jar");
         for (Path jar : new Path[] {foreign, old, hostile}) {
             assertThatThrownBy(() -> Release.of(jar))
-                    .isInstanceOf(InvalidRequestException.class)
+                    .isInstanceOf(RefusedException.class)
                     .hasMessageContaining(jar.getFileName() + " is no jar of Landfall's streaming job");
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -21,7 +22,6 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.generation.FileHistory;
-import io.landfall.job.landing.generation.ReprocessFile.NotPossibleException;
 import io.landfall.job.ledger.KnownFiles;
 import io.landfall.job.ledger.ReadAgain;
 import java.io.IOException;
@@ -144,10 +144,10 @@ final class CorrectFile {
                     .map(KeptCompanion::sha256)
                     .equals(Optional.of(kept.sha256()))) {
                 hdfs.delete(path); // the table has rows of this version under its former name too
-                throw new NotPossibleException(Message.of("reprocess.busy").with("file", name));
+                throw new RefusedException(Message.of("reprocess.busy").with("file", name));
             }
             return new Result(name, Optional.of(claim), changed.size(), notes);
-        } catch (NotPossibleException e) {
+        } catch (RefusedException e) {
             return new Result(name, Optional.empty(), 0, List.of(e.coded()));
         }
     }

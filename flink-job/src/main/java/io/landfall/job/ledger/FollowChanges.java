@@ -7,6 +7,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -343,7 +344,7 @@ final class FollowChanges {
                                             + version.get().stored().file().key(),
                                     entry -> ReprocessFile.Terms.of(entry, entry.corrections())));
                 }
-            } catch (ReprocessFile.NotPossibleException e) {
+            } catch (RefusedException e) {
                 LOG.info(
                         "the ledger follows the file {} of {} after its next generation: {}",
                         path,

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -26,7 +27,6 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.generation.FileHistory;
-import io.landfall.job.landing.generation.ReprocessFile.NotPossibleException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -109,7 +109,7 @@ public final class KeepCorrections {
         for (Version version : due) {
             try {
                 claim(version, catchesUp).ifPresent(claims::add);
-            } catch (NotPossibleException
+            } catch (RefusedException
                     | FileNotFoundException
                     | BlockMissingException
                     | UnreadableFileException
@@ -138,7 +138,7 @@ public final class KeepCorrections {
     }
 
     /** Has a doubted version read again with the corrected values, also where it has others. A replay gives the same claim. */
-    public Claim impose(Version version, String commandId, String by) throws IOException, NotPossibleException {
+    public Claim impose(Version version, String commandId, String by) throws IOException, RefusedException {
         String command = COMMAND + commandId;
         Optional<Claim> before = receipts.read(command, DONE, Claim.class);
         if (before.isPresent()) {
@@ -177,7 +177,7 @@ public final class KeepCorrections {
         return version.decision().doubt().stream().flatMap(doubt -> doubt.others().stream());
     }
 
-    private Optional<Claim> claim(Version version, boolean catchesUp) throws IOException, NotPossibleException {
+    private Optional<Claim> claim(Version version, boolean catchesUp) throws IOException, RefusedException {
         LedgerEntry entry = files.entry(version.stored().file());
         Corrections own = Corrections.read(hdfs, entry.corrections());
         List<Source> sources = sources(version, own);

@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.reading.Question;
@@ -15,7 +16,6 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.generation.ReprocessFile;
-import io.landfall.job.landing.generation.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.generation.ReprocessFile.Terms;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -60,14 +60,14 @@ final class OutdatedQuestions {
                 if (claims.size() < MAX_FILES && isSettled(files.entry(file), contract)) {
                     claims.add(claim(file, contract));
                 }
-            } catch (NotPossibleException | FileNotFoundException | InvalidContractException e) {
+            } catch (RefusedException | FileNotFoundException | InvalidContractException e) {
                 LOG.warn("the file {} of {} goes on waiting: {}", file.key(), contract.dataset(), e.getMessage());
             }
         }
         return claims;
     }
 
-    private Claim claim(FileRef file, DatasetContract contract) throws IOException, NotPossibleException {
+    private Claim claim(FileRef file, DatasetContract contract) throws IOException, RefusedException {
         LastingAnswers lasting = LastingAnswers.read(hdfs, contract.dataset());
         return new ReprocessFile(hdfs)
                 .claimAfter(

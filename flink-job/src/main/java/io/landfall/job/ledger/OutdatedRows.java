@@ -9,6 +9,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.OlderContracts;
 import io.landfall.contract.layout.FileRef;
@@ -18,7 +19,6 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.history.KnownFile;
 import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.generation.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.generation.ReprocessFile.Terms;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -158,7 +158,7 @@ public final class OutdatedRows {
                 if (claims.size() < MAX_VERSIONS && canBeRead(files, version)) {
                     claims.add(reading.claim(version, false, entry -> terms.apply(version, entry)));
                 }
-            } catch (NotPossibleException | FileNotFoundException | UncheckedIOException e) {
+            } catch (RefusedException | FileNotFoundException | UncheckedIOException e) {
                 LOG.warn(
                         "the version {} of {} is not processed again for now: {}",
                         version.id(),

@@ -3,6 +3,7 @@ package io.landfall.job.ledger;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -13,7 +14,6 @@ import io.landfall.engine.history.KnownFile;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.generation.ReprocessFile;
-import io.landfall.job.landing.generation.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.generation.ReprocessFile.Terms;
 import java.io.IOException;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class ReadAgain {
      * @param asksAgain whether the command processes the unread generation of a path too, so that its question is not lost
      */
     public Claim claim(FileRef source, Predicate<String> asksAgain, Function<LedgerEntry, Terms> terms)
-            throws IOException, NotPossibleException {
+            throws IOException, RefusedException {
         Optional<Claim> ofPath = receipts.read(command, source.fileId(), Claim.class)
                 .filter(claim -> claim.reprocess().orElseThrow().generation() == source.generation());
         Optional<Claim> before = ofPath.isPresent() ? ofPath : receipts.read(command, source.key(), Claim.class);
@@ -70,7 +70,7 @@ public final class ReadAgain {
 
     /** Keeps no receipt: it gives the same claim only while that is open. */
     Claim claim(Version version, boolean asksAgain, Function<LedgerEntry, Terms> terms)
-            throws IOException, NotPossibleException {
+            throws IOException, RefusedException {
         Claim claim = reprocess.reserveVersion(
                 version,
                 command,
@@ -82,19 +82,18 @@ public final class ReadAgain {
     }
 
     /** Claims a generation that differs from its source only in its corrections. */
-    public Claim corrected(FileRef source, KeptCompanion corrections, String by)
-            throws IOException, NotPossibleException {
+    public Claim corrected(FileRef source, KeptCompanion corrections, String by) throws IOException, RefusedException {
         return claim(
                 source,
                 path -> false,
                 entry -> Terms.of(entry, Optional.of(corrections)).askedBy(by));
     }
 
-    private void require(Version version, boolean asksAgain) throws IOException, NotPossibleException {
+    private void require(Version version, boolean asksAgain) throws IOException, RefusedException {
         KnownFile file =
                 files.of(version.stored().file().dataset(), version.path()).orElseThrow();
         if (file.with(version.status()).stream().noneMatch(now -> now.stored().equals(version.stored()))) {
-            throw new NotPossibleException(Message.of("answer.changed").with("file", version.name()));
+            throw new RefusedException(Message.of("answer.changed").with("file", version.name()));
         }
         // Release 1.1 finds every question in the newest entry of a path.
         boolean hidesQuestion = file.place().outcome() == Place.Outcome.ASKS
@@ -102,7 +101,7 @@ public final class ReadAgain {
                         && !file.place().version().equals(version.id())
                         && !commits.isInForce());
         if (hidesQuestion && !asksAgain) {
-            throw new NotPossibleException(Message.of("answer.first").with("file", version.name()));
+            throw new RefusedException(Message.of("answer.first").with("file", version.name()));
         }
     }
 

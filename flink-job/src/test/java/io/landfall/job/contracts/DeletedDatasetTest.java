@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.event.EventData.FileArrived;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -22,7 +23,6 @@ import io.landfall.job.control.contracts.DeleteDataset;
 import io.landfall.job.control.janitor.CleanUp;
 import io.landfall.job.control.janitor.Janitor;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.direct.DirectJob;
 import io.landfall.job.direct.Progress;
 import java.io.IOException;

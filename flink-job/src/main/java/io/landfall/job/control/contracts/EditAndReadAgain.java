@@ -1,6 +1,7 @@
 package io.landfall.job.control.contracts;
 
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
@@ -13,7 +14,6 @@ import io.landfall.job.control.order.ChosenFiles;
 import io.landfall.job.control.order.ClaimEach;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.ledger.KnownFiles;

@@ -2,6 +2,7 @@ package io.landfall.job.control.contracts;
 
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.edit.Attributes;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
@@ -10,7 +11,6 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.ledger.Commits;
 import java.io.IOException;
 import java.time.Clock;

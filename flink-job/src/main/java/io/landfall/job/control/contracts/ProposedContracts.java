@@ -2,6 +2,7 @@ package io.landfall.job.control.contracts;
 
 import io.landfall.contract.internal.proposal.Forecast;
 import io.landfall.contract.internal.proposal.Survey;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -10,7 +11,6 @@ import io.landfall.contract.message.Phrases;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.control.order.Words;
 import io.landfall.job.landing.LostFile;
 import java.io.IOException;

@@ -11,19 +11,18 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.proposal.Forecast;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.rows.MovedMonths;
 import io.landfall.engine.trial.ContractEffects;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.OutdatedRows;
 import java.io.IOException;
@@ -106,12 +105,7 @@ public final class TryContract implements Handler {
     /** The first line is the effect of the change that saving commits. */
     private Message withStoredRows(DatasetContract old, DatasetContract contract) throws IOException, RefusedException {
         Commits commits = Commits.of(hdfs);
-        Change change;
-        try {
-            change = commits.preview(contract, List.of());
-        } catch (ImpossibleStepException e) {
-            throw new RefusedException(e.coded());
-        }
+        Change change = commits.preview(contract, List.of());
         List<Message> lines = new ArrayList<>();
         lines.add(Message.of("try.counting").with("effect", change.effect().inWords()));
         if (!TotalRules.of(old)

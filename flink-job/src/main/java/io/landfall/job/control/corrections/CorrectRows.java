@@ -3,6 +3,7 @@ package io.landfall.job.control.corrections;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -16,11 +17,9 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.generation.FileHistory;
-import io.landfall.job.landing.generation.ReprocessFile.NotPossibleException;
 import io.landfall.job.ledger.KnownFiles;
 import io.landfall.job.ledger.ReadAgain;
 import io.landfall.job.ledger.Reprocessing;
@@ -63,18 +62,14 @@ public final class CorrectRows implements Handler {
         if (order.find(Argument.REASON).isPresent()) {
             Reprocessing.keepReason(hdfs, order.id(), Message.text(Order.shortened(order.required(Argument.REASON))));
         }
-        try {
-            Claim claim = new ReadAgain(hdfs, order.id()).corrected(plan.file(), plan.corrections(), order.person());
-            return new Answer(
-                    Outcome.DONE,
-                    Message.of("correction.started")
-                            .with("done", plan.done())
-                            .with("file", claim.files().get(0).file().name()),
-                    List.of(claim),
-                    List.of());
-        } catch (NotPossibleException e) {
-            throw new RefusedException(e.coded());
-        }
+        Claim claim = new ReadAgain(hdfs, order.id()).corrected(plan.file(), plan.corrections(), order.person());
+        return new Answer(
+                Outcome.DONE,
+                Message.of("correction.started")
+                        .with("done", plan.done())
+                        .with("file", claim.files().get(0).file().name()),
+                List.of(claim),
+                List.of());
     }
 
     private Plan plan(Order order) throws IOException, RefusedException {

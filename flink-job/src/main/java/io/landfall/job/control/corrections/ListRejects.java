@@ -1,6 +1,7 @@
 package io.landfall.job.control.corrections;
 
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -13,7 +14,6 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 

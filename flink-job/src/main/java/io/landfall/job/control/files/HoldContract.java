@@ -3,17 +3,16 @@ package io.landfall.job.control.files;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.internal.total.ClosedRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.ledger.Commits;
 import java.io.IOException;
@@ -67,11 +66,7 @@ public final class HoldContract implements Handler {
     }
 
     static Step.HoldContract step(Hdfs hdfs, String dataset, String sha256) throws IOException, RefusedException {
-        try {
-            return new Step.HoldContract(
-                    sha256, Commits.of(hdfs).closedMoves(new ContractStore(hdfs).contract(dataset, sha256)));
-        } catch (ImpossibleStepException e) {
-            throw new RefusedException(e.coded());
-        }
+        return new Step.HoldContract(
+                sha256, Commits.of(hdfs).closedMoves(new ContractStore(hdfs).contract(dataset, sha256)));
     }
 }

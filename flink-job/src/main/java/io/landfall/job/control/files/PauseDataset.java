@@ -1,5 +1,6 @@
 package io.landfall.job.control.files;
 
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
@@ -8,7 +9,6 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;

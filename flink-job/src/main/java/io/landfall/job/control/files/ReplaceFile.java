@@ -9,6 +9,7 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Step;
@@ -17,7 +18,6 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.generation.FileHistory;
@@ -88,30 +88,26 @@ public final class ReplaceFile implements Handler {
             throws IOException, RefusedException {
         String contract = order.latestContract(contracts);
         LastingAnswers lasting = LastingAnswers.read(hdfs, dataset);
-        try {
-            Claim claim = new ReprocessFile(hdfs).claim(dataset, fileId, order.id(), source -> {
-                Map<String, String> answers = new TreeMap<>(source.allAnswers());
-                answers.put(
-                        Replacing.question(
-                                fileId, new Content(other.path(), other.stored().sha256())),
-                        Replacing.REPLACE);
-                return new ReprocessFile.Terms(
-                        contract,
-                        source.corrections(),
-                        answers,
-                        lasting.forFile(source.file().name()),
-                        false,
-                        order.person());
-            });
-            return new Answer(
-                    Outcome.DONE,
-                    Message.of("replace.started")
-                            .with("file", claim.files().get(0).file().name())
-                            .with("other", other.name()),
-                    List.of(claim),
-                    List.of());
-        } catch (ReprocessFile.NotPossibleException e) {
-            throw new RefusedException(e.coded());
-        }
+        Claim claim = new ReprocessFile(hdfs).claim(dataset, fileId, order.id(), source -> {
+            Map<String, String> answers = new TreeMap<>(source.allAnswers());
+            answers.put(
+                    Replacing.question(
+                            fileId, new Content(other.path(), other.stored().sha256())),
+                    Replacing.REPLACE);
+            return new ReprocessFile.Terms(
+                    contract,
+                    source.corrections(),
+                    answers,
+                    lasting.forFile(source.file().name()),
+                    false,
+                    order.person());
+        });
+        return new Answer(
+                Outcome.DONE,
+                Message.of("replace.started")
+                        .with("file", claim.files().get(0).file().name())
+                        .with("other", other.name()),
+                List.of(claim),
+                List.of());
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -17,13 +18,11 @@ import io.landfall.job.control.order.ChosenFiles;
 import io.landfall.job.control.order.ClaimEach;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.generation.FileHistory;
 import io.landfall.job.landing.generation.ReprocessFile;
-import io.landfall.job.landing.generation.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.generation.ReprocessFile.Terms;
 import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
@@ -141,7 +140,7 @@ public final class ReprocessFiles implements Handler {
     }
 
     private Claim claimNewest(Order order, String path, Function<LedgerEntry, Terms> terms)
-            throws IOException, NotPossibleException, RefusedException {
+            throws IOException, RefusedException {
         String dataset = order.required(Argument.DATASET);
         Optional<LedgerEntry> failed = generations.of(dataset, path).newest().filter(FailFile::hasFailed);
         if (failed.isPresent() && order.find(Argument.FILE_ID).isEmpty()) {

@@ -1,6 +1,7 @@
 package io.landfall.job.control.files;
 
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
@@ -8,7 +9,6 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import java.io.IOException;
 
 /** {@code resume}: hands out the files of a dataset again. Works for one whose contract is gone, too. */

@@ -2,6 +2,7 @@ package io.landfall.job.control.files;
 
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.preview.SampleRequest;
@@ -9,7 +10,6 @@ import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 

@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -25,7 +26,6 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.control.order.Words;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.Claim;
@@ -33,7 +33,6 @@ import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.generation.FileHistory;
 import io.landfall.job.landing.generation.ReprocessFile;
-import io.landfall.job.landing.generation.ReprocessFile.NotPossibleException;
 import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.Committed;
 import io.landfall.job.ledger.KnownFiles;
@@ -124,29 +123,22 @@ public final class WithdrawFile implements Handler {
             throw new RefusedException(Message.of("command.withdraw.correction")
                     .with("file", known.get().place().file().name()));
         }
-        try {
-            Change.Cause cause = new OrderedChanges(hdfs, clock).cause(order, Change.Kind.WITHDRAWAL);
-            Claims first = new Claims(List.of(), List.of());
-            if (known.isPresent()
-                    && commands.read(order.id(), fileId, Claim.class).isEmpty()) {
-                Committed held = commits.commit(dataset, cause, List.of(new Step.HoldOnly(step)));
-                if (held.change().held().isPresent()) {
-                    return OrderedChanges.reply(Message.NONE, held);
-                }
-                first = held.passOn();
+        Change.Cause cause = new OrderedChanges(hdfs, clock).cause(order, Change.Kind.WITHDRAWAL);
+        Claims first = new Claims(List.of(), List.of());
+        if (known.isPresent() && commands.read(order.id(), fileId, Claim.class).isEmpty()) {
+            Committed held = commits.commit(dataset, cause, List.of(new Step.HoldOnly(step)));
+            if (held.change().held().isPresent()) {
+                return OrderedChanges.reply(Message.NONE, held);
             }
-            Answer done = withdraw(order, reprocess.claimNext(dataset, fileId, order.id()), cause, step)
-                    .with(first);
-            return known.flatMap(KnownFile::held)
-                    .filter(held -> !held.path().equals(fileId) && held.status() == Decision.Status.ACCEPTED)
-                    .map(held -> done.and(
-                            Answer.done(Message.of("command.withdraw.copy").with("file", held.name()))))
-                    .orElse(done);
-        } catch (NotPossibleException e) {
-            throw new RefusedException(e.coded());
-        } catch (ImpossibleStepException e) {
-            throw new RefusedException(e.coded());
+            first = held.passOn();
         }
+        Answer done = withdraw(order, reprocess.claimNext(dataset, fileId, order.id()), cause, step)
+                .with(first);
+        return known.flatMap(KnownFile::held)
+                .filter(held -> !held.path().equals(fileId) && held.status() == Decision.Status.ACCEPTED)
+                .map(held ->
+                        done.and(Answer.done(Message.of("command.withdraw.copy").with("file", held.name()))))
+                .orElse(done);
     }
 
     private Answer withdraw(Order order, Claim claim, Change.Cause cause, Step step)

@@ -1,11 +1,11 @@
 package io.landfall.job.control.janitor;
 
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
-import io.landfall.job.control.order.RefusedException;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -3,13 +3,13 @@ package io.landfall.job.control.janitor;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.Committed;
@@ -58,7 +58,7 @@ final class EraseContents {
                 return committed;
             } catch (ImpossibleStepException e) {
                 hdfs.delete(path);
-                throw new RefusedException(e.coded());
+                throw e;
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.landfall.job.control.order;
 
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.internal.refusal.RefusedException;
 import java.io.IOException;
 
 /** A verb with two meanings, of which an argument chooses one. */

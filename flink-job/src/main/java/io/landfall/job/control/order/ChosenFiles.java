@@ -4,6 +4,7 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.history.KnownFile;

@@ -3,12 +3,12 @@ package io.landfall.job.control.order;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.Claim;
-import io.landfall.job.landing.generation.ReprocessFile.NotPossibleException;
 import io.landfall.job.landing.generation.ReprocessFile.Terms;
 import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.ReadAgain;
@@ -40,7 +40,7 @@ public final class ClaimEach {
 
     /** Claims one file. */
     public interface Step<T> {
-        Claim claim(T file) throws IOException, NotPossibleException, RefusedException;
+        Claim claim(T file) throws IOException, RefusedException;
     }
 
     /** The files that are on their way, and why the others are not. */
@@ -138,8 +138,6 @@ public final class ClaimEach {
         for (T file : files) {
             try {
                 claims.add(step.claim(file));
-            } catch (NotPossibleException e) {
-                problems.add(e.coded());
             } catch (RefusedException e) {
                 problems.add(e.coded());
             }

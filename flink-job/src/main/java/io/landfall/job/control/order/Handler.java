@@ -1,5 +1,6 @@
 package io.landfall.job.control.order;
 
+import io.landfall.contract.internal.refusal.RefusedException;
 import java.io.IOException;
 
 /** Carries out the commands of one verb. Carried out again, a command does nothing new. */

@@ -2,6 +2,7 @@ package io.landfall.job.control.order;
 
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.UntrustedText;

@@ -3,9 +3,9 @@ package io.landfall.job.control.order;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.HeldChange;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.ledger.Commits;
@@ -69,18 +69,14 @@ public final class OrderedChanges {
         if (before.isPresent()) {
             return before.get();
         }
-        try {
-            Committed committed = commits.commit(
-                    dataset,
-                    cause,
-                    receipts.read(cause.id(), NOTHING, Boolean.class).isPresent() ? List.of() : steps.find());
-            if (committed.change().number() == 0) {
-                receipts.keep(cause.id(), NOTHING, true, Boolean.class);
-            }
-            return committed;
-        } catch (ImpossibleStepException e) {
-            throw new RefusedException(e.coded());
+        Committed committed = commits.commit(
+                dataset,
+                cause,
+                receipts.read(cause.id(), NOTHING, Boolean.class).isPresent() ? List.of() : steps.find());
+        if (committed.change().number() == 0) {
+            receipts.keep(cause.id(), NOTHING, true, Boolean.class);
         }
+        return committed;
     }
 
     private static Message waits(long change, HeldChange held) {

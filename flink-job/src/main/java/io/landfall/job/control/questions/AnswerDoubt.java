@@ -14,6 +14,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.hdfs.Hdfs;
@@ -22,9 +23,7 @@ import io.landfall.engine.history.Step;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
-import io.landfall.job.control.order.RefusedException;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.generation.ReprocessFile;
 import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.Committed;
 import io.landfall.job.ledger.KeepCorrections;
@@ -137,15 +136,11 @@ final class AnswerDoubt {
 
     private Answer keepCorrections(Order order, DatasetContract contract, Version asked)
             throws IOException, RefusedException {
-        try {
-            return new Answer(
-                    Outcome.DONE,
-                    Message.of("cell.keep.started").with("file", asked.name()),
-                    List.of(new KeepCorrections(hdfs, commits, contract).impose(asked, order.id(), order.person())),
-                    List.of());
-        } catch (ReprocessFile.NotPossibleException e) {
-            throw new RefusedException(e.coded());
-        }
+        return new Answer(
+                Outcome.DONE,
+                Message.of("cell.keep.started").with("file", asked.name()),
+                List.of(new KeepCorrections(hdfs, commits, contract).impose(asked, order.id(), order.person())),
+                List.of());
     }
 
     private Version asked(Order order) throws IOException, RefusedException {

@@ -2,6 +2,7 @@ package io.landfall.job.landing.generation;
 
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -83,38 +84,21 @@ public final class ReprocessFile {
         }
     }
 
-    /** Why a file can't be processed again; for the person who asked. */
-    public static final class NotPossibleException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        private final Message coded;
-
-        public NotPossibleException(Message message) {
-            super(message.english());
-            this.coded = message;
-        }
-
-        /** The message for any language. */
-        public Message coded() {
-            return coded;
-        }
-    }
-
     /**
      * Claims a generation after the newest one of a file.
      *
      * @param commandId names the command; given again, it changes nothing
      * @param terms what it is processed with, by the ledger entry whose raw copy is used
-     * @throws NotPossibleException if there is no such file, it is still on its way, or it has no raw copy
+     * @throws RefusedException if there is no such file, it is still on its way, or it has no raw copy
      */
     public Claim claim(String dataset, String fileId, String commandId, Function<LedgerEntry, Terms> terms)
-            throws IOException, NotPossibleException {
+            throws IOException, RefusedException {
         return claim(dataset, fileId, commandId, this::source, terms);
     }
 
     /** Claims a generation at the path of a version that reads it again. One command may claim several versions of a path. */
     public Claim claimVersion(Version version, String commandId, Function<LedgerEntry, Terms> terms)
-            throws IOException, NotPossibleException {
+            throws IOException, RefusedException {
         Optional<Claim> before = commands.read(commandId, version.id(), Claim.class);
         return before.isPresent()
                 ? before.get()
@@ -127,7 +111,7 @@ public final class ReprocessFile {
 
     /** What must hold once it is known that nothing else works on a path. */
     public interface Precondition {
-        void require() throws IOException, NotPossibleException;
+        void require() throws IOException, RefusedException;
     }
 
     /**
@@ -141,11 +125,11 @@ public final class ReprocessFile {
             Optional<Claim> previous,
             Precondition check,
             Function<LedgerEntry, Terms> terms)
-            throws IOException, NotPossibleException {
+            throws IOException, RefusedException {
         LedgerEntry source = history.entry(version.stored().file())
                 .filter(entry -> entry.raw().isPresent())
                 .orElseThrow(() ->
-                        new NotPossibleException(Message.of("reprocess.erased").with("file", version.name())));
+                        new RefusedException(Message.of("reprocess.erased").with("file", version.name())));
         if (previous.isPresent()) {
             check.require();
             FileRef last = previous.get().files().get(0).file();
@@ -167,7 +151,7 @@ public final class ReprocessFile {
     }
 
     /** Claims the generation after the newest one of a file, whatever became of that; see {@link #claim}. */
-    public Claim claimNext(String dataset, String fileId, String commandId) throws IOException, NotPossibleException {
+    public Claim claimNext(String dataset, String fileId, String commandId) throws IOException, RefusedException {
         return claim(
                 dataset,
                 fileId,
@@ -178,26 +162,26 @@ public final class ReprocessFile {
 
     /** Claims the generation after this one, which must still be the newest; see {@link #claim}. */
     public Claim claimAfter(FileRef file, String commandId, Function<LedgerEntry, Terms> terms)
-            throws IOException, NotPossibleException {
+            throws IOException, RefusedException {
         return claim(file.dataset(), file.fileId(), commandId, known -> still(file, known.newest()), terms);
     }
 
-    private static LedgerEntry still(FileRef file, Optional<LedgerEntry> now) throws NotPossibleException {
+    private static LedgerEntry still(FileRef file, Optional<LedgerEntry> now) throws RefusedException {
         return now.filter(entry -> entry.file().generation() == file.generation())
-                .orElseThrow(() ->
-                        new NotPossibleException(Message.of("answer.changed").with("file", file.name())));
+                .orElseThrow(
+                        () -> new RefusedException(Message.of("answer.changed").with("file", file.name())));
     }
 
     /** Chooses the entry that a new generation goes by. */
     private interface Source {
-        LedgerEntry of(FileHistory.OfFile known) throws IOException, NotPossibleException;
+        LedgerEntry of(FileHistory.OfFile known) throws IOException, RefusedException;
     }
 
     private Claim claim(
             String dataset, String fileId, String commandId, Source source, Function<LedgerEntry, Terms> terms)
-            throws IOException, NotPossibleException {
+            throws IOException, RefusedException {
         if (!fileId.matches("[0-9a-f]{16}")) {
-            throw new NotPossibleException(Message.of("reprocess.bad-id").with("fileId", fileId));
+            throw new RefusedException(Message.of("reprocess.bad-id").with("fileId", fileId));
         }
         Optional<Claim> before = commands.read(commandId, fileId, Claim.class);
         return before.isPresent()
@@ -216,12 +200,12 @@ public final class ReprocessFile {
             String commandId,
             Source choice,
             Function<LedgerEntry, Terms> terms)
-            throws IOException, NotPossibleException {
+            throws IOException, RefusedException {
         while (true) {
             FileHistory.OfFile known = history.of(dataset, fileId);
             Optional<LedgerEntry> newest = known.newest();
             if (newest.isEmpty()) {
-                throw new NotPossibleException(
+                throw new RefusedException(
                         known.open().isEmpty()
                                 ? Message.of("reprocess.unknown-file")
                                         .with("dataset", dataset)
@@ -242,7 +226,7 @@ public final class ReprocessFile {
                 if (new Reservations(hdfs).releaseUnused(dataset, fileId)) {
                     continue;
                 }
-                throw new NotPossibleException(Message.of("reprocess.busy").with("file", name));
+                throw new RefusedException(Message.of("reprocess.busy").with("file", name));
             }
             LedgerEntry source = choice.of(known);
 
@@ -312,10 +296,10 @@ public final class ReprocessFile {
     }
 
     /** The entry on the generation whose raw copy is the file's newest content. */
-    private LedgerEntry source(FileHistory.OfFile known) throws IOException, NotPossibleException {
+    private LedgerEntry source(FileHistory.OfFile known) throws IOException, RefusedException {
         LedgerEntry newest = known.newest().orElseThrow();
         if (newest.status() == Status.CORRECTION) {
-            throw new NotPossibleException(Message.of("reprocess.correction")
+            throw new RefusedException(Message.of("reprocess.correction")
                     .with("file", newest.file().name()));
         }
         for (int i = known.closed().size() - 1; i >= 0; i--) {
@@ -328,20 +312,20 @@ public final class ReprocessFile {
                                                     && other.sha256().equals(entry.sha256()))));
             if (hasContent && !entry.sha256().isEmpty() && hasContentOf(newest, entry)) {
                 if (entry.status() == Status.SEALED && entry.raw().isEmpty()) {
-                    throw new NotPossibleException(Message.of("reprocess.erased")
+                    throw new RefusedException(Message.of("reprocess.erased")
                             .with("file", newest.file().name()));
                 }
                 return entry;
             }
         }
         if (newest.status() == Status.DUPLICATE) {
-            throw new NotPossibleException(Message.of("reprocess.duplicate")
+            throw new RefusedException(Message.of("reprocess.duplicate")
                     .with("file", newest.file().name())
                     .with("original", newest.duplicateOf().orElseThrow()));
         }
         Optional<RawCopy> raw = newest.raw();
         if (raw.isEmpty() || !hdfs.exists(raw.get().path())) {
-            throw new NotPossibleException(
+            throw new RefusedException(
                     Message.of("reprocess.no-copy").with("file", newest.file().name()));
         }
         return newest;

@@ -1,6 +1,6 @@
 package io.landfall.chaos.run;
 
-import io.landfall.deployer.InvalidRequestException;
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.deployer.Release;
 import io.landfall.deployer.ReleaseStore;
 import io.landfall.local.system.LandfallSystem;
@@ -35,7 +35,7 @@ final class Releases {
             Release release = Release.of(jar);
             new ReleaseStore(system.webHdfs(), system.settings().var("releases")).keep(release);
             return release.id();
-        } catch (InvalidRequestException e) {
+        } catch (RefusedException e) {
             throw new IOException(e.getMessage(), e);
         }
     }

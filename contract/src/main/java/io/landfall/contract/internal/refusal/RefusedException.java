@@ -1,14 +1,14 @@
-package io.landfall.deployer;
+package io.landfall.contract.internal.refusal;
 
 import io.landfall.contract.message.Message;
 
-/** What was asked for can not be: a file is no release, a name means none, a number is out of range. */
-public final class InvalidRequestException extends Exception {
+/** What was asked for can't be done as it stands. The message is for the person who asked, and says what to do. */
+public class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final Message coded;
 
-    InvalidRequestException(Message message) {
+    public RefusedException(Message message) {
         super(message.english());
         this.coded = message;
     }
