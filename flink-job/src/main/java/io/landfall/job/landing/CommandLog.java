@@ -1,5 +1,6 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -36,6 +37,18 @@ public final class CommandLog {
         }
         return read(commandId, name, type)
                 .orElseThrow(() -> new IOException(path(commandId, name) + " was removed while it was read"));
+    }
+
+    /** Works a value out, or refuses the command. */
+    public interface Planning<T> {
+        T plan() throws IOException, RefusedException;
+    }
+
+    /** What was kept under a name. Only the first time is it worked out, and then kept. */
+    public <T> T once(String commandId, String name, Class<T> type, Planning<T> planning)
+            throws IOException, RefusedException {
+        Optional<T> before = read(commandId, name, type);
+        return before.isPresent() ? before.get() : keep(commandId, name, planning.plan(), type);
     }
 
     private static String path(String commandId, String name) {

@@ -68,9 +68,7 @@ public final class ExtendContract implements Handler {
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
-        Optional<Decided> before = commands.read(order.id(), DECIDED, Decided.class);
-        Decided decided =
-                before.isPresent() ? before.get() : commands.keep(order.id(), DECIDED, decide(order), Decided.class);
+        Decided decided = commands.once(order.id(), DECIDED, Decided.class, () -> decide(order));
         return reprocess
                 .claim(order, decided.sources(), decided.files())
                 .answer(

@@ -52,10 +52,7 @@ public final class JoinDataset implements Handler {
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
         Attributes target = new Attributes(changes.document(order));
-        Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
-        Plan plan = before.isPresent()
-                ? before.get()
-                : commands.keep(order.id(), "plan", prepare(order, target), Plan.class);
+        Plan plan = commands.once(order.id(), "plan", Plan.class, () -> prepare(order, target));
         inbox.move(target.contract().folder(), plan.files(), hdfs);
         Optional<String> proposal = order.find(Argument.PROPOSAL);
         if (proposal.isPresent()) {

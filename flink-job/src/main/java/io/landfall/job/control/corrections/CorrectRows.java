@@ -57,8 +57,7 @@ public final class CorrectRows implements Handler {
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
-        Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
-        Plan plan = before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(order), Plan.class);
+        Plan plan = commands.once(order.id(), "plan", Plan.class, () -> plan(order));
         if (order.find(Argument.REASON).isPresent()) {
             Reprocessing.keepReason(hdfs, order.id(), Message.text(Order.shortened(order.required(Argument.REASON))));
         }

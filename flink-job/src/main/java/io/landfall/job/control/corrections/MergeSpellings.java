@@ -79,8 +79,7 @@ public final class MergeSpellings implements Handler {
             }
             return inOneFile.carryOut(order);
         }
-        Optional<Plan> before = commands.read(order.id(), "merge", Plan.class);
-        Plan plan = before.isPresent() ? before.get() : commands.keep(order.id(), "merge", merge(order), Plan.class);
+        Plan plan = commands.once(order.id(), "merge", Plan.class, () -> merge(order));
         contracts.latest();
         Reprocessing.keepReason(hdfs, order.id(), plan.done());
         ClaimEach.Claimed claimed = reprocess.claim(order, plan.files(), List.of());

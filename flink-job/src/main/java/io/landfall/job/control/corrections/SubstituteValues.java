@@ -19,7 +19,6 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.landing.CommandLog;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.Optional;
 
 /** {@code substitute}: replaces a value in the rejected rows of a file, and on request in all later files. */
 public final class SubstituteValues implements Handler {
@@ -50,10 +49,7 @@ public final class SubstituteValues implements Handler {
             return answer;
         }
         // The contract is changed once, so that a replay does not undo a later change.
-        Optional<Message> before = commands.read(order.id(), KEPT, Message.class);
-        Message message = before.isPresent()
-                ? before.get()
-                : commands.keep(order.id(), KEPT, keep(order, answer.message()), Message.class);
+        Message message = commands.once(order.id(), KEPT, Message.class, () -> keep(order, answer.message()));
         return new Answer(answer.outcome(), message, answer.claims(), answer.events());
     }
 

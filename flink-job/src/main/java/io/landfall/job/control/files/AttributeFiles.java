@@ -61,10 +61,7 @@ public final class AttributeFiles implements Handler {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         contracts.latest();
         DatasetContract contract = contracts.of(order.dataset(contracts)).orElseThrow();
-        Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
-        Plan plan = before.isPresent()
-                ? before.get()
-                : commands.keep(order.id(), "plan", plan(order, contract), Plan.class);
+        Plan plan = commands.once(order.id(), "plan", Plan.class, () -> plan(order, contract));
         Optional<String> chosen = order.find(Argument.SENT_BY);
         Map<FileRef, String> senders = plan.changes().stream().collect(Collectors.toMap(Change::file, Change::sender));
         ClaimEach.Claimed claimed = each.again(

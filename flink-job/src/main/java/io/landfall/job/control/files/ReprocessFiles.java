@@ -55,10 +55,7 @@ public final class ReprocessFiles implements Handler {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         contracts.latest(); // people often give this command right after apply
         ChosenFiles chosen = ChosenFiles.of(order, contracts);
-        Optional<ReprocessPlan> before = commands.read(order.id(), "plan", ReprocessPlan.class);
-        ReprocessPlan plan = before.isPresent()
-                ? before.get()
-                : commands.keep(order.id(), "plan", plan(order, chosen), ReprocessPlan.class);
+        ReprocessPlan plan = commands.once(order.id(), "plan", ReprocessPlan.class, () -> plan(order, chosen));
         if (plan.files().isEmpty() && plan.versions().isEmpty()) {
             Message none = Message.of("reprocess.none")
                     .with("dataset", chosen.dataset())

@@ -98,9 +98,7 @@ final class AnswerDoubt {
     }
 
     Answer answer(Order order, DatasetContract contract) throws IOException, RefusedException {
-        Optional<Version> before = commands.read(order.id(), PLAN, Version.class);
-        Version asked =
-                before.isPresent() ? before.get() : commands.keep(order.id(), PLAN, asked(order), Version.class);
+        Version asked = commands.once(order.id(), PLAN, Version.class, () -> asked(order));
         Doubt.Answer choice = Doubt.Answer.of(order.required(Argument.CHOICE)).orElseThrow();
         if (choice == Doubt.Answer.KEEP
                 && asked.decision().doubt().orElseThrow().question().id().equals(order.required(Argument.QUESTION))) {

@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,10 +52,8 @@ public final class IncludeFiles implements Handler {
     public Answer carryOut(Order order) throws IOException, RefusedException {
         contracts.latest();
         DatasetContract contract = contracts.of(order.dataset(contracts)).orElseThrow();
-        Optional<String> before = commands.read(order.id(), "plan", String.class);
-        String pattern = before.isPresent()
-                ? before.get()
-                : commands.keep(order.id(), "plan", pattern(contract, order.required(Argument.NAME)), String.class);
+        String pattern =
+                commands.once(order.id(), "plan", String.class, () -> pattern(contract, order.required(Argument.NAME)));
         kept.add(order, List.of(Lasting.including(pattern, order.requestedBy(), clock.instant())));
         return Answer.done(Message.of("command.include.done")
                 .with("dataset", contract.dataset())

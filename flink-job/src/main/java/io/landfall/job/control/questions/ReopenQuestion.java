@@ -63,9 +63,7 @@ public final class ReopenQuestion implements Handler {
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);
-        Optional<Plan> before = commands.read(order.id(), "plan", Plan.class);
-        Plan plan =
-                before.isPresent() ? before.get() : commands.keep(order.id(), "plan", plan(order, dataset), Plan.class);
+        Plan plan = commands.once(order.id(), "plan", Plan.class, () -> plan(order, dataset));
         if (plan.change() > 0) {
             return doubts.takeBack(order, plan.change());
         }

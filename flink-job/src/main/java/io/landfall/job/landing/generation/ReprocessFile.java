@@ -99,14 +99,11 @@ public final class ReprocessFile {
     /** Claims a generation at the path of a version that reads it again. One command may claim several versions of a path. */
     public Claim claimVersion(Version version, String commandId, Function<LedgerEntry, Terms> terms)
             throws IOException, RefusedException {
-        Optional<Claim> before = commands.read(commandId, version.id(), Claim.class);
-        return before.isPresent()
-                ? before.get()
-                : commands.keep(
-                        commandId,
-                        version.id(),
-                        reserveVersion(version, commandId, Optional.empty(), () -> {}, terms),
-                        Claim.class);
+        return commands.once(
+                commandId,
+                version.id(),
+                Claim.class,
+                () -> reserveVersion(version, commandId, Optional.empty(), () -> {}, terms));
     }
 
     /** What must hold once it is known that nothing else works on a path. */
@@ -183,14 +180,11 @@ public final class ReprocessFile {
         if (!fileId.matches("[0-9a-f]{16}")) {
             throw new RefusedException(Message.of("reprocess.bad-id").with("fileId", fileId));
         }
-        Optional<Claim> before = commands.read(commandId, fileId, Claim.class);
-        return before.isPresent()
-                ? before.get()
-                : commands.keep(
-                        commandId,
-                        fileId,
-                        reserve(dataset, fileId, Optional.empty(), commandId, source, terms),
-                        Claim.class);
+        return commands.once(
+                commandId,
+                fileId,
+                Claim.class,
+                () -> reserve(dataset, fileId, Optional.empty(), commandId, source, terms));
     }
 
     private Claim reserve(
