@@ -82,7 +82,7 @@ final class SampleFile {
         if (type instanceof ColumnType.Time) {
             return expr("make_time(10, int(id), 0)");
         }
-        if (type instanceof ColumnType.Date || type instanceof ColumnType.Timestamp) {
+        if (type.hasDate()) {
             return expr("timestamp_ntz'2026-01-28 10:00:00' + make_dt_interval(int(id))")
                     .cast(stored);
         }

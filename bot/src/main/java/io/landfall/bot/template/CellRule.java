@@ -134,9 +134,7 @@ final class CellRule {
     }
 
     private boolean isTime() {
-        return type instanceof ColumnType.Date
-                || type instanceof ColumnType.Timestamp
-                || type instanceof ColumnType.Time;
+        return type.hasDate() || type instanceof ColumnType.Time;
     }
 
     private Optional<String> zone() {

@@ -193,8 +193,7 @@ public record Column(
 
     /** Whether its days or times may not lie after the file's arrival. */
     public boolean isLimitedByArrival() {
-        return maximumFrom.filter(ARRIVAL::equals).isPresent()
-                && (type instanceof ColumnType.Date || type instanceof ColumnType.Timestamp);
+        return maximumFrom.filter(ARRIVAL::equals).isPresent() && type.hasDate();
     }
 
     private BigDecimal stored(Instant arrived) {

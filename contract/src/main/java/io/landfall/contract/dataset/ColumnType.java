@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
@@ -31,6 +32,17 @@ public sealed interface ColumnType {
     /** Returns this type with the century of two-digit years fixed for a file that arrived in the given year. */
     default ColumnType arrivedIn(int year) {
         return this;
+    }
+
+    /** Whether its values are integers, doubles or decimals. */
+    @JsonIgnore
+    default boolean isNumber() {
+        return this instanceof Int64 || this instanceof Float64 || this instanceof Decimal;
+    }
+
+    /** Whether its values are dates or timestamps. */
+    default boolean hasDate() {
+        return this instanceof Date || this instanceof Timestamp;
     }
 
     /** Unicode text; Parquet STRING. */

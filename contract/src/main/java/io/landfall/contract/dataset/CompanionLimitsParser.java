@@ -32,13 +32,12 @@ final class CompanionLimitsParser {
         if (parameter.isEmpty()) {
             return parameter;
         }
-        boolean isTime = type.filter(of -> of instanceof ColumnType.Date || of instanceof ColumnType.Timestamp)
-                .isPresent();
+        boolean isTime = type.filter(ColumnType::hasDate).isPresent();
         if (isTime && property.equals(MAXIMUM_FROM)) {
             if (!parameter.get().equals(Column.ARRIVAL)) {
                 problems.value(place, "must be " + Column.ARRIVAL + " for dates and timestamps: the file's arrival");
             }
-        } else if (type.isPresent() && !isNumber(type.get())) {
+        } else if (type.isPresent() && !type.get().isNumber()) {
             problems.value(place, "is supported for numbers and integers only; leave it out");
         } else if (parameters.isEmpty()) {
             problems.value(
@@ -65,11 +64,5 @@ final class CompanionLimitsParser {
                             + " may be any text; give it a minimum or maximum in landfall.companions,"
                             + " which says that it is a number");
         }
-    }
-
-    private static boolean isNumber(ColumnType type) {
-        return type instanceof ColumnType.Int64
-                || type instanceof ColumnType.Float64
-                || type instanceof ColumnType.Decimal;
     }
 }

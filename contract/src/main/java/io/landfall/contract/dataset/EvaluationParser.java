@@ -92,7 +92,7 @@ final class EvaluationParser {
     }
 
     private void spikes(JsonPointer place, Column column) {
-        if (!isNumber(column) || column.isComputed()) {
+        if (!column.type().isNumber() || column.isComputed()) {
             problems.value(place, "needs a column of numbers that the files have");
         }
         int rows = document.at(place).path("rows").asInt(Spikes.DEFAULT_ROWS);
@@ -113,7 +113,7 @@ final class EvaluationParser {
     private Limit limit(JsonPointer place, ContractSql sql) {
         String name = text(place, "column").orElse("");
         Column column = columns.get(name);
-        if (column == null ? !sql.mayAdd(name) : !isNumber(column)) {
+        if (column == null ? !sql.mayAdd(name) : !column.type().isNumber()) {
             problems.value(
                     place.appendProperty("column"),
                     MessageExcerpt.quoted(name) + " is not a column of numbers"
@@ -139,10 +139,6 @@ final class EvaluationParser {
         }
         return new Limit(
                 name, least, most, number(place, "seconds").orElse(BigDecimal.ZERO), phase, number(place, "gap"));
-    }
-
-    private static boolean isNumber(Column column) {
-        return !OverviewColumns.numbers(List.of(column)).isEmpty();
     }
 
     private List<JsonPointer> items(JsonPointer list) {

@@ -37,11 +37,7 @@ public record OverviewColumns(
 
     /** The columns that can be added up. */
     public static List<Column> numbers(List<Column> columns) {
-        return columns.stream()
-                .filter(column -> column.type() instanceof ColumnType.Int64
-                        || column.type() instanceof ColumnType.Float64
-                        || column.type() instanceof ColumnType.Decimal)
-                .toList();
+        return columns.stream().filter(column -> column.type().isNumber()).toList();
     }
 
     /** The columns that rows can be grouped by. */

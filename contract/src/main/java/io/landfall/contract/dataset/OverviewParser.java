@@ -40,10 +40,8 @@ final class OverviewParser {
             boolean isSnapshots,
             JsonPointer form,
             JsonPointer figures) {
-        List<Column> times = columns.stream()
-                .filter(column ->
-                        column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
-                .toList();
+        List<Column> times =
+                columns.stream().filter(column -> column.type().hasDate()).toList();
         Optional<String> time = declared(place.appendProperty("time"), times, "dates")
                 .or(() -> month)
                 .or(() -> report.flatMap(binding -> binding.column("time")).filter(names(times)::contains))

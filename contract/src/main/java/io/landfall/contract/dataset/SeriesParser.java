@@ -130,8 +130,7 @@ final class SeriesParser {
 
     private static List<String> times(List<Column> columns) {
         return columns.stream()
-                .filter(column ->
-                        column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
+                .filter(column -> column.type().hasDate())
                 .map(Column::name)
                 .toList();
     }

@@ -133,11 +133,8 @@ public final class FormCheck {
     /** Whether values of a type are of a kind. */
     public static boolean fits(Kind kind, ColumnType type) {
         return switch (kind) {
-            case TIME -> type instanceof ColumnType.Date || type instanceof ColumnType.Timestamp;
-            case NUMBER, CHANNELS ->
-                type instanceof ColumnType.Int64
-                        || type instanceof ColumnType.Float64
-                        || type instanceof ColumnType.Decimal;
+            case TIME -> type.hasDate();
+            case NUMBER, CHANNELS -> type.isNumber();
             case TEXT -> type instanceof ColumnType.Text;
         };
     }

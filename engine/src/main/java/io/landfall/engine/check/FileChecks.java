@@ -4,8 +4,6 @@ import static io.landfall.contract.reading.Check.Kind.NOTHING_LEFT_BEHIND;
 import static io.landfall.contract.reading.Check.Kind.NO_SUMS_AMONG_ROWS;
 import static io.landfall.contract.reading.Check.Kind.OWN_TOTAL;
 
-import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.recording.Recording;
@@ -49,14 +47,7 @@ public final class FileChecks {
                 && contract.overview().summaries().form().isEmpty()
                 && contract.columns().stream()
                         .anyMatch(column ->
-                                hasFigures(column) && contract.reading().hasField(column));
-    }
-
-    /** Whether a column's values can be added up. */
-    public static boolean hasFigures(Column column) {
-        return column.type() instanceof ColumnType.Int64
-                || column.type() instanceof ColumnType.Decimal
-                || column.type() instanceof ColumnType.Float64;
+                                column.type().isNumber() && contract.reading().hasField(column));
     }
 
     /** How the total of a table compares with all its rows, valid or not. */

@@ -1,7 +1,6 @@
 package io.landfall.engine.correction;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.Replacement;
 import io.landfall.contract.ledger.RejectOverview.Proposal;
@@ -89,7 +88,7 @@ final class ProposeReplacements {
                 .map(MatchResult::group)
                 .filter(MEANINGFUL.asPredicate().negate())
                 .forEach(unit -> candidates.add(part(unit, "")));
-        if (column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp) {
+        if (column.type().hasDate()) {
             candidates.addAll(List.of(part(",", "."), part("..", ".")));
         }
         return candidates;

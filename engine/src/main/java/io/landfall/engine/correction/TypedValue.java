@@ -1,7 +1,6 @@
 package io.landfall.engine.correction;
 
 import io.landfall.contract.dataset.ColumnType;
-import io.landfall.engine.value.SpelledValue;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
@@ -29,7 +28,7 @@ final class TypedValue {
     static Optional<String> of(String typed, ColumnType type, String language) {
         String text = typed.replaceAll("\\h", " ").replace('−', '-').strip();
         boolean isRussian = language.equals("ru");
-        if (SpelledValue.isNumber(type)) {
+        if (type.isNumber()) {
             return Optional.of(text)
                     .filter((isRussian ? RUSSIAN : ENGLISH).asMatchPredicate())
                     .map(number -> number.replace(" ", "").replace(",", isRussian ? "." : ""));

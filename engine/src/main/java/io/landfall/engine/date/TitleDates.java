@@ -1,7 +1,6 @@
 package io.landfall.engine.date;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
@@ -20,10 +19,6 @@ import java.util.stream.Stream;
 /** The dates in single cells of a title. A period stands for its last day. */
 public final class TitleDates {
     private TitleDates() {}
-
-    public static boolean areTakenBy(Column column) {
-        return column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp;
-    }
 
     public static boolean areIn(String text) {
         return new DatedText(DateSource.TITLE, text).hasDate();
@@ -48,7 +43,7 @@ public final class TitleDates {
 
     /** A pinned value as its column declares it. */
     public static String cell(DatasetContract contract, Column column, String pinned) {
-        return areTakenBy(column) && pinned.matches("\\d{4}-\\d\\d-\\d\\dT[\\d:]+")
+        return column.type().hasDate() && pinned.matches("\\d{4}-\\d\\d-\\d\\dT[\\d:]+")
                 ? FileDates.written(
                         column,
                         LocalDateTime.parse(pinned),

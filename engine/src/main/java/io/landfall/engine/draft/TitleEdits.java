@@ -100,7 +100,7 @@ public final class TitleEdits {
             case COLUMN -> Optional.empty();
         };
         return inRole.or(() -> contract.columns().stream()
-                .filter(column -> TitleDates.areTakenBy(column) == (role == Role.DATE))
+                .filter(column -> column.type().hasDate() == (role == Role.DATE))
                 .map(Column::name)
                 .filter(name -> place.equals(contract.reading().fromTitle().get(name)))
                 .findFirst());

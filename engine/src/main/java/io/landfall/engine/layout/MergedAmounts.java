@@ -8,7 +8,6 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.question.ValueQuestions;
-import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.TotalLabel;
 import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.sheet.Sheet;
@@ -46,10 +45,11 @@ final class MergedAmounts {
             throws IOException {
         Set<Integer> numbers = IntStream.range(0, columnOfField.length)
                 .filter(field -> columnOfField[field] >= 0
-                        && SpelledValue.isNumber(terms.contract()
+                        && terms.contract()
                                 .columns()
                                 .get(columnOfField[field])
-                                .type()))
+                                .type()
+                                .isNumber())
                 .mapToObj(head.columns()::get)
                 .collect(Collectors.toSet());
         Map<Long, List<Sheet.Merge>> byLine = head.sheet().merges().stream()

@@ -3,7 +3,6 @@ package io.landfall.engine.layout;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.value.Periods;
-import io.landfall.engine.value.SpelledValue;
 import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Grid;
@@ -63,7 +62,7 @@ final class RepeatedSheets {
             hash[0] = hash[0] * 0x100000001B3L + own;
             for (int column = 0; column < row.size(); column++) {
                 if (row.type(column) == CellType.NUMBER
-                        && SpelledValue.isNumber(columns.get(column).type())) {
+                        && columns.get(column).type().isNumber()) {
                     sums.merge(column, Double.valueOf(row.text(column)), Double::sum);
                 }
             }

@@ -48,18 +48,12 @@ final class ColumnSampler {
         }
     }
 
-    static boolean isNumber(ColumnType type) {
-        return type instanceof ColumnType.Int64
-                || type instanceof ColumnType.Decimal
-                || type instanceof ColumnType.Float64;
-    }
-
     String name() {
         return column.name();
     }
 
     void sample(ColumnVector vector, int[] rows, int count) {
-        boolean isNumber = isNumber(column.type());
+        boolean isNumber = column.type().isNumber();
         for (int n = 0; n < count; n++) {
             int row = rows[n];
             if (vector.isMissing(row)) {
@@ -105,7 +99,7 @@ final class ColumnSampler {
     }
 
     void addDays(ColumnVector vector, int[] rows, int count) {
-        if (!(column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)) {
+        if (!column.type().hasDate()) {
             return;
         }
         long[] times = ((ColumnVector.Longs) vector).values();

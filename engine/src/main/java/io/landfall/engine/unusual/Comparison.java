@@ -166,7 +166,7 @@ public final class Comparison {
             MovedValues.finding(file, earlier, column, contract)
                     .or(() -> ValueChecks.emptiness(file, peers, column))
                     .ifPresent(findings::add);
-            if (ColumnSampler.isNumber(column.type())) {
+            if (column.type().isNumber()) {
                 ValueChecks.size(file, peers, column)
                         .filter(any -> !isKey(column) && !isCode(column))
                         .ifPresent(findings::add);

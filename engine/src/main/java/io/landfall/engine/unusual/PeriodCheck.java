@@ -1,7 +1,6 @@
 package io.landfall.engine.unusual;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
@@ -47,8 +46,7 @@ final class PeriodCheck {
                 ? series.flatMap(SeriesRules::dateColumn)
                 : contract.overview().time();
         return contract.columns().stream()
-                .filter(column ->
-                        column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
+                .filter(column -> column.type().hasDate())
                 .filter(column -> declared.map(column.name()::equals).orElse(series.isEmpty()))
                 .findFirst();
     }

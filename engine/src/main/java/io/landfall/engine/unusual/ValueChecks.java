@@ -128,7 +128,7 @@ final class ValueChecks {
         if (known.size() < (file.sender().isEmpty() ? Baseline.MIN_FILES : 1)
                 || (least - share) * (double) file.figures().sampled() < MIN_MISSING
                 || least - share < EMPTY_LIMIT
-                || (least < MIN_FILLED_TEXT && !ColumnSampler.isNumber(column.type()))) {
+                || (least < MIN_FILLED_TEXT && !column.type().isNumber())) {
             return Optional.empty();
         }
         Message reason = Message.of("unusual.empty")

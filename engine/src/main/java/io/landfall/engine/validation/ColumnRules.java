@@ -141,7 +141,7 @@ final class ColumnRules {
 
     /** Stores a value that is not written as declared. */
     private String respelled(SpelledValue value, String text, ColumnVector vector, int row) {
-        if (isNumber()) {
+        if (column.type().isNumber()) {
             return value.number(text)
                     .map(number ->
                             number.toString().replace('.', decimalSeparator).getBytes(charset))
@@ -169,7 +169,7 @@ final class ColumnRules {
             return column.required() ? "required" : HOLDS;
         }
         String broken;
-        if (isNumber() && symbols.isPresent()) {
+        if (column.type().isNumber() && symbols.isPresent()) {
             int alone = symbols.get().strip(bytes, from, to - from);
             broken = number(symbols.get().result(), 0, alone, vector, row);
         } else {
@@ -188,7 +188,7 @@ final class ColumnRules {
     }
 
     private String number(byte[] bytes, int start, int length, ColumnVector vector, int row) {
-        return isNumber() && thousands.isPresent()
+        return column.type().isNumber() && thousands.isPresent()
                 ? withoutThousands(thousands.get(), bytes, start, length, vector, row)
                 : typed(bytes, start, length, vector, row);
     }
@@ -199,13 +199,6 @@ final class ColumnRules {
             return Arrays.binarySearch(allowedNumbers, longs.value(row)) >= 0;
         }
         return allowed.isEmpty() || allowed.contains(bytes, start, length);
-    }
-
-    private boolean isNumber() {
-        ColumnType type = column.type();
-        return type instanceof ColumnType.Int64
-                || type instanceof ColumnType.Float64
-                || type instanceof ColumnType.Decimal;
     }
 
     private String withoutThousands(

@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.engine.parsing.SliceBatch;
-import io.landfall.engine.value.SpelledValue;
 import io.landfall.format.text.EightBytes;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -31,8 +30,8 @@ abstract sealed class ColumnValidator {
         this.fields = fields;
         // A word without digits is never parsed as a number, so numbers of its length need not take the slow path.
         List<String> confusable = dialect.nullWords().stream()
-                .filter(word -> !SpelledValue.isNumber(rules.column().type())
-                        || word.chars().anyMatch(Character::isDigit))
+                .filter(word ->
+                        !rules.column().type().isNumber() || word.chars().anyMatch(Character::isDigit))
                 .toList();
         this.nullWords = new TextSet(confusable, Charset.forName(dialect.charset()));
     }

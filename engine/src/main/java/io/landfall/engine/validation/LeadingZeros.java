@@ -2,7 +2,6 @@ package io.landfall.engine.validation;
 
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.parsing.SliceBatch;
-import io.landfall.engine.value.SpelledValue;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,8 +21,7 @@ final class LeadingZeros {
         boolean[] present = batch.context().present();
         for (int column = 0; column < present.length; column++) {
             if (present[column]
-                    && SpelledValue.isNumber(
-                            batch.context().contract().columns().get(column).type())
+                    && batch.context().contract().columns().get(column).type().isNumber()
                     && !hasFractions(batch, typed, column)) {
                 found.put(column, of(batch, typed, column));
             }

@@ -1,7 +1,6 @@
 package io.landfall.engine.validation;
 
 import io.landfall.contract.dataset.ColumnType;
-import io.landfall.engine.value.SpelledValue;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -71,15 +70,13 @@ final class PlainValues {
 
     static boolean areEqual(ColumnType type, String read, String value) {
         return read.equals(
-                SpelledValue.isNumber(type)
-                        ? number(value).map(PlainValues::plain).orElse(value)
-                        : value);
+                type.isNumber() ? number(value).map(PlainValues::plain).orElse(value) : value);
     }
 
     /** The texts by which a table may write a value. The caller must check how each is read. */
     static Stream<String> spellings(WrittenColumn written, String value) {
         ColumnType type = written.column().type();
-        if (SpelledValue.isNumber(type)) {
+        if (type.isNumber()) {
             String inFile = written.conversion()
                     .flatMap(conversion -> number(value).map(conversion::back))
                     .map(PlainValues::plain)

@@ -88,7 +88,7 @@ public final class RowScreen {
                 .collect(Collectors.toSet());
         this.identifying = IntStream.range(0, columns.size())
                 .filter(index -> columns.get(index).fromName().isEmpty()
-                        && !SpelledValue.isNumber(columns.get(index).type()))
+                        && !columns.get(index).type().isNumber())
                 .toArray();
         this.texts = IntStream.of(identifying)
                 .filter(index -> columns.get(index).type() instanceof ColumnType.Text)
@@ -270,13 +270,13 @@ public final class RowScreen {
         if (column.type() instanceof ColumnType.Bool) {
             return Vocabulary.is(Meaning.YES, text) || Vocabulary.is(Meaning.NO, text);
         }
-        return SpelledValue.isNumber(column.type())
+        return column.type().isNumber()
                 ? (isLenient ? WrittenNumber.of(text) : WrittenNumber.plain(text)).isPresent()
                 : WrittenTime.of(text).isPresent() || SpelledValue.isSerial(text);
     }
 
     private static boolean isReadAsDrafted(Column column, String text) {
-        return SpelledValue.isNumber(column.type())
+        return column.type().isNumber()
                 ? MissingMarks.isNotable(text)
                         || WrittenNumber.amongFigures(text).isPresent()
                 : WrittenTime.beforeRemark(text).isPresent();
@@ -298,10 +298,7 @@ public final class RowScreen {
     /** A row that has its date and all of several identifying cells is data, however many numbers it lacks. */
     private boolean lacksOnlyNumbers(SliceBatch batch, RejectedRow row) {
         Column faulty = byName.get(row.column());
-        if (faulty == null
-                || !SpelledValue.isNumber(faulty.type())
-                || identifying.length <= 2
-                || row.row() == lastRow) {
+        if (faulty == null || !faulty.type().isNumber() || identifying.length <= 2 || row.row() == lastRow) {
             return false;
         }
         boolean[] present = batch.context().present();
@@ -310,9 +307,7 @@ public final class RowScreen {
                 && IntStream.of(identifying).allMatch(column -> present[column] && batch.length(column, at) > 1)
                 && IntStream.of(identifying)
                         .mapToObj(columns::get)
-                        .anyMatch(column -> column.required()
-                                && (column.type() instanceof ColumnType.Date
-                                        || column.type() instanceof ColumnType.Timestamp));
+                        .anyMatch(column -> column.required() && column.type().hasDate());
     }
 
     private boolean isLabelled(RejectedRow row) {
@@ -362,7 +357,7 @@ public final class RowScreen {
         long naming =
                 IntStream.of(identifying).filter(column -> present[column]).count();
         boolean mayLackName = IntStream.of(gaps)
-                .anyMatch(column -> !SpelledValue.isNumber(columns.get(column).type()));
+                .anyMatch(column -> !columns.get(column).type().isNumber());
         if (!mayLackName && all - gaps.length > 2) {
             return -1;
         }
@@ -372,7 +367,7 @@ public final class RowScreen {
             for (int column : gaps) {
                 if (typed.column(column).isMissing(typed.selectedRow(n))) {
                     missing++;
-                    unnamed += SpelledValue.isNumber(columns.get(column).type()) ? 0 : 1;
+                    unnamed += columns.get(column).type().isNumber() ? 0 : 1;
                 }
             }
             if ((missing > 0 && all - missing <= 2) || (unnamed > 0 && naming - unnamed <= 1)) {

@@ -3,7 +3,6 @@ package io.landfall.engine.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.Total;
-import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.check.UnstoredRows.Held;
 import io.landfall.engine.parsing.RangeContext;
@@ -66,7 +65,7 @@ final class UnstoredAmounts {
             int column = context.columnOfField()[field];
             if (column >= 0
                     && isWanted.test(field, columns.get(column))
-                    && FileChecks.hasFigures(columns.get(column))) {
+                    && columns.get(column).type().isNumber()) {
                 fields.put(column, field);
             }
         }

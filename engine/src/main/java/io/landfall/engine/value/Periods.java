@@ -63,7 +63,7 @@ public final class Periods {
 
     /** The texts that the headers of one table give to a column of a type. */
     public static List<String> valuesOf(List<String> headers, ColumnType type) {
-        if (!(type instanceof ColumnType.Date || type instanceof ColumnType.Timestamp)) {
+        if (!type.hasDate()) {
             return headers;
         }
         // "Jan-25, Feb-25" are months, and "Jan-25, Jan-26" may be days.

@@ -38,13 +38,6 @@ public record SpelledValue(ColumnType type, Spelling spelling) {
                 && SERIAL.matcher(text).matches();
     }
 
-    /** Whether a type is one of numbers. */
-    public static boolean isNumber(ColumnType type) {
-        return type instanceof ColumnType.Int64
-                || type instanceof ColumnType.Float64
-                || type instanceof ColumnType.Decimal;
-    }
-
     /** The text of a field without what is no part of its value. */
     public String text(String field) {
         boolean keepsSpaces =

@@ -19,7 +19,6 @@ import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.validation.ColumnVector;
 import io.landfall.engine.validation.TypedBatch;
-import io.landfall.engine.value.SpelledValue;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -114,7 +113,7 @@ final class Outcome {
         batch.rejected().forEach(row -> lines.set(Math.toIntExact(row.line())));
         for (int column = 0; column < columns.size(); column++) {
             ColumnType type = columns.get(column).type();
-            if (SpelledValue.isNumber(type)) {
+            if (type.isNumber()) {
                 sums.merge(
                         column,
                         sum(batch, batch.column(column), type instanceof ColumnType.Decimal exact ? exact.scale() : 0),

@@ -101,7 +101,7 @@ final class OutdatedQuestions {
                 contract.reading().open().contains(Question.Kind.DATE_ORDER.topic("")),
                 contract.columns().stream()
                         .map(Column::type)
-                        .filter(type -> type instanceof ColumnType.Date || type instanceof ColumnType.Timestamp)
+                        .filter(ColumnType::hasDate)
                         .toList());
     }
 }

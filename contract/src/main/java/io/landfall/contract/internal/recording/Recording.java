@@ -116,9 +116,7 @@ public record Recording(TimeBase time, Optional<String> phase, List<Column> chan
 
     /** Whether a column can be a channel or elapsed time. */
     public static boolean isNumber(Column column) {
-        return column.type() instanceof ColumnType.Float64
-                || column.type() instanceof ColumnType.Int64
-                || column.type() instanceof ColumnType.Decimal;
+        return column.type().isNumber();
     }
 
     /** The names in the option {@code plots}. */

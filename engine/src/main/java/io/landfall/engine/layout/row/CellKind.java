@@ -56,7 +56,7 @@ public enum CellKind {
 
     /** What the values of a type look like. */
     public static CellKind of(ColumnType type) {
-        if (SpelledValue.isNumber(type)) {
+        if (type.isNumber()) {
             return NUMBER;
         }
         return type instanceof ColumnType.Text || type instanceof ColumnType.Bool ? TEXT : TIME;

@@ -139,9 +139,7 @@ final class ColumnEvidence {
     }
 
     private boolean isMissing(String text) {
-        return (keepsRows && SpelledValue.isNumber(column.type()))
-                ? MissingMarks.isAmongFigures(text)
-                : Vocabulary.isMissing(text);
+        return (keepsRows && column.type().isNumber()) ? MissingMarks.isAmongFigures(text) : Vocabulary.isMissing(text);
     }
 
     /** Adds a cell that {@link #add} has called {@link Fit#ODD}. Numbers in a column of dates are left to {@link #hasSerials}. */
@@ -175,7 +173,7 @@ final class ColumnEvidence {
         if (column.type() instanceof ColumnType.Bool) {
             return Vocabulary.is(Meaning.YES, text) || Vocabulary.is(Meaning.NO, text);
         }
-        if (SpelledValue.isNumber(column.type())) {
+        if (column.type().isNumber()) {
             Optional<WrittenNumber> number = keepsRows
                     ? WrittenNumber.amongFigures(text).filter(this::fits)
                     : readsAffixes ? WrittenNumber.of(text) : WrittenNumber.plain(text);

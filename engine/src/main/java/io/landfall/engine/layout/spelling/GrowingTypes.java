@@ -45,7 +45,7 @@ final class GrowingTypes {
                 .filter(type -> !type.isEmpty())
                 .ifPresent(type ->
                         need(column, type, Message.of("reading.first-type").with("column", header)));
-        if (OpenTypes.keepsRows(contract) && !column.required() && SpelledValue.isNumber(column.type())) {
+        if (OpenTypes.keepsRows(contract) && !column.required() && column.type().isNumber()) {
             evidence.missing.addAll(evidence.odd.takeMarks(evidence.numbers.hasLongFigures()));
         }
         Optional<String> word = evidence.odd.recurringWord();
@@ -153,7 +153,6 @@ final class GrowingTypes {
     }
 
     private static boolean hasOrder(Column column) {
-        return (column.type() instanceof ColumnType.Date || column.type() instanceof ColumnType.Timestamp)
-                && DayOrder.numbered(column.type()).anyMatch(one -> one.contains("M"));
+        return column.type().hasDate() && DayOrder.numbered(column.type()).anyMatch(one -> one.contains("M"));
     }
 }

@@ -140,7 +140,7 @@ public final class Spellings {
         return !other.isEmpty()
                 && !other.equals(evidence.remarked())
                 && evidence.numbers.unit().isEmpty()
-                && !(SpelledValue.isNumber(evidence.column.type())
+                && !(evidence.column.type().isNumber()
                         && (spelling.decimal().isEmpty() || spelling.decimal().equals(sign))
                         && other.matches("[-+]?\\d*[" + sign + "]?\\d*([eE][-+]?\\d+)?"));
     }

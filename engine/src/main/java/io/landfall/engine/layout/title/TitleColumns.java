@@ -76,7 +76,7 @@ public final class TitleColumns {
 
     private static Optional<String> value(Title title, TitleCell place, Column column, Terms terms)
             throws UnreadableFileException {
-        boolean isDate = TitleDates.areTakenBy(column);
+        boolean isDate = column.type().hasDate();
         List<String> found = title.find(place, isDate);
         if (found.isEmpty()) {
             if (TitleDates.columnOfFile(terms.contract()).equals(Optional.of(column.name()))) {
