@@ -103,7 +103,7 @@ public final class RunPages implements WebFeature {
     private DatasetContract contract(Context context) throws IOException {
         String dataset = context.pathParam("dataset");
         ContractStore store = new ContractStore(hdfs);
-        String sha256 = store.current().map(set -> set.contracts().get(dataset)).orElseThrow(NotFoundResponse::new);
+        String sha256 = store.inForce(dataset).orElseThrow(NotFoundResponse::new);
         Optional<DatasetContract> known =
                 datasets.contract(dataset).filter(contract -> contract.sha256().equals(sha256));
         return known.isPresent() ? known.get() : store.contract(dataset, sha256);

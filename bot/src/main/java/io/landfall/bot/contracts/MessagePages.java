@@ -77,9 +77,7 @@ public final class MessagePages implements WebFeature {
     private void show(Context context) throws IOException {
         String dataset = context.pathParam("dataset");
         commands.permit(context, Role.SENDER, "messages " + dataset);
-        String sha256 = store.current()
-                .map(set -> set.contracts().get(dataset))
-                .orElseThrow(() -> new NotFoundResponse(dataset));
+        String sha256 = store.inForce(dataset).orElseThrow(() -> new NotFoundResponse(dataset));
         DatasetContract contract = store.contract(dataset, sha256);
         TopicSource topic = topic(contract).orElseThrow(() -> new NotFoundResponse(dataset));
         Optional<List<Message>> messages = newest(topic);

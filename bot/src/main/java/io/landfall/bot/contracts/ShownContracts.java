@@ -41,8 +41,6 @@ public final class ShownContracts {
     /** The document in force. */
     byte[] document(String dataset) throws IOException {
         ContractStore store = new ContractStore(hdfs);
-        return store.document(
-                dataset,
-                store.current().map(set -> set.contracts().get(dataset)).orElseThrow(NotFoundResponse::new));
+        return store.document(dataset, store.inForce(dataset).orElseThrow(NotFoundResponse::new));
     }
 }

@@ -45,7 +45,7 @@ public record SheetSource(
             return Optional.of(withoutContract(file, Target.NEW, file.name(), Optional.empty()));
         }
         ContractStore store = new ContractStore(hdfs);
-        Optional<String> sha256 = store.current().map(set -> set.contracts().get(file.dataset()));
+        Optional<String> sha256 = store.inForce(file.dataset());
         if (sha256.isEmpty()) {
             return hdfs.read(Layout.draft(file.dataset()))
                     .map(json -> proposed(file, Json.read(json, ProposedContract.class)));

@@ -6,7 +6,6 @@ import io.landfall.contract.answer.ProposalQuestion;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.hdfs.WebHdfsFiles;
-import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.deployer.status.Installation;
 import io.landfall.deployer.terminal.Refusal;
@@ -123,7 +122,7 @@ public final class AcceptCommand implements Callable<Integer> {
     private void keepCopy(Installation installation, String dataset) throws IOException {
         ContractStore store =
                 new ContractStore(new WebHdfsFiles(installation.connections().webHdfs()));
-        Optional<String> sha256 = store.current().map(ContractSet::contracts).map(contracts -> contracts.get(dataset));
+        Optional<String> sha256 = store.inForce(dataset);
         Path copy = installation.datasets().resolve(dataset + ContractReader.SUFFIX);
         if (sha256.isPresent() && Files.isWritable(installation.datasets()) && Files.notExists(copy)) {
             Files.write(copy, store.document(dataset, sha256.get()));

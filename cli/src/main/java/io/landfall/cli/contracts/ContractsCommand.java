@@ -73,8 +73,7 @@ public final class ContractsCommand implements Callable<Integer> {
 
     private void list(Installation installation, ContractStore store) throws IOException, InterruptedException {
         Terminal terminal = context.terminal();
-        Map<String, String> inForce =
-                store.current().map(ContractSet::contracts).orElse(Map.of());
+        Map<String, String> inForce = store.inForce();
         for (Map.Entry<String, String> each : inForce.entrySet()) {
             String version = store.contract(each.getKey(), each.getValue()).version();
             terminal.say("%-32s %s".formatted(each.getKey(), version));
@@ -89,7 +88,7 @@ public final class ContractsCommand implements Callable<Integer> {
     }
 
     private static String document(WebHdfsFiles files, ContractStore store, String dataset) throws IOException {
-        Optional<String> inForce = store.current().map(ContractSet::contracts).map(contracts -> contracts.get(dataset));
+        Optional<String> inForce = store.inForce(dataset);
         return inForce.isPresent()
                 ? new String(store.document(dataset, inForce.get()), StandardCharsets.UTF_8).stripTrailing()
                 : proposed(files, dataset).yaml().stripTrailing();

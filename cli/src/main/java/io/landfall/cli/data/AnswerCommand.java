@@ -178,12 +178,8 @@ public final class AnswerCommand implements Callable<Integer> {
 
     private Listing listing(WebHdfs hdfs, String fileId) throws IOException, InterruptedException {
         WebHdfsFiles files = new WebHdfsFiles(hdfs);
-        Set<String> names = dataset.isEmpty()
-                ? new ContractStore(files)
-                        .current()
-                        .map(set -> set.contracts().keySet())
-                        .orElse(Set.of())
-                : Set.of(dataset);
+        Set<String> names =
+                dataset.isEmpty() ? new ContractStore(files).inForce().keySet() : Set.of(dataset);
         List<OpenQuestion> questions = new ArrayList<>();
         List<OpenQuestion> doubts = new ArrayList<>();
         Map<String, List<Lasting>> answers = new TreeMap<>();

@@ -70,10 +70,8 @@ public final class EraseCommand implements Callable<Integer> {
         AnswerOptions.checkRunning(installation);
         WebHdfs hdfs = installation.connections().webHdfs();
         ContractStore store = new ContractStore(new WebHdfsFiles(hdfs));
-        Set<String> datasets = new TreeSet<>(
-                dataset.isEmpty()
-                        ? store.current().map(set -> set.contracts().keySet()).orElse(Set.of())
-                        : Set.of(DatasetLookup.of(hdfs, dataset)));
+        Set<String> datasets =
+                new TreeSet<>(dataset.isEmpty() ? store.inForce().keySet() : Set.of(DatasetLookup.of(hdfs, dataset)));
         datasets.remove(Layout.PROBE);
         byte[] value = value().getBytes(StandardCharsets.UTF_8);
         ErasureText text = new ErasureText(context.terminal(), erases);

@@ -74,8 +74,7 @@ public final class HistoryCommand implements Callable<Integer> {
         ContractStore store = new ContractStore(files);
         DatasetContract contract = store.contract(
                 dataset,
-                store.current()
-                        .map(set -> set.contracts().get(dataset))
+                store.inForce(dataset)
                         .orElseThrow(() -> Refusal.wrongInput("there is no dataset '" + Terminal.plain(dataset)
                                 + "'; ./landfall contracts lists them")));
         History history = History.read(files, dataset);

@@ -37,7 +37,7 @@ public record CurrentRows(List<LedgerEntry> files, Optional<SameKey> sameKey) {
      */
     public static CurrentRows of(LedgerFiles hdfs, String dataset) throws IOException {
         ContractStore contracts = new ContractStore(hdfs);
-        Optional<String> sha256 = contracts.current().map(set -> set.contracts().get(dataset));
+        Optional<String> sha256 = contracts.inForce(dataset);
         Optional<SameKey> sameKey = sha256.isPresent()
                 ? contracts.contract(dataset, sha256.get()).arrival().publish().sameKey()
                 : Optional.empty();

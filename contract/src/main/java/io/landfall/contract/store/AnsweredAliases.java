@@ -30,7 +30,7 @@ public final class AnsweredAliases {
         if (answered.isEmpty() || DoubtPolicy.of(contract).isStrict()) {
             return List.of();
         }
-        Optional<String> sha256 = store.current().map(set -> set.contracts().get(contract.dataset()));
+        Optional<String> sha256 = store.inForce(contract.dataset());
         if (sha256.isEmpty()) {
             return List.of();
         }
@@ -48,9 +48,7 @@ public final class AnsweredAliases {
     /** The file patterns that a contract lacks, and gets when it is applied. */
     public List<String> patternsMissingIn(DatasetContract contract) throws IOException {
         List<String> added = LastingAnswers.read(files, contract.dataset()).patterns();
-        Optional<String> sha256 = added.isEmpty()
-                ? Optional.empty()
-                : store.current().map(set -> set.contracts().get(contract.dataset()));
+        Optional<String> sha256 = added.isEmpty() ? Optional.empty() : store.inForce(contract.dataset());
         if (sha256.isEmpty()) {
             return List.of();
         }

@@ -50,6 +50,16 @@ public final class ContractStore {
         return files.read(Layout.contractSet(known + 1)).isEmpty() ? Optional.empty() : current();
     }
 
+    /** SHA-256 of each contract in force, by dataset. */
+    public Map<String, String> inForce() throws IOException {
+        return current().map(ContractSet::contracts).orElse(Map.of());
+    }
+
+    /** SHA-256 of a dataset's contract in force, if it has one. */
+    public Optional<String> inForce(String dataset) throws IOException {
+        return Optional.ofNullable(inForce().get(dataset));
+    }
+
     /** The deleted datasets. */
     public Map<String, Deletion> deleted() throws IOException {
         return current().map(ContractSet::deleted).orElse(Map.of());

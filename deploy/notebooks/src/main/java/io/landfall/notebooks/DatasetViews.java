@@ -88,7 +88,7 @@ final class DatasetViews {
 
     /** The one in force; of a dataset that was removed, its last one. */
     private static Optional<String> contractOf(String dataset, ContractStore store) throws IOException {
-        Optional<String> inForce = store.current().map(set -> set.contracts().get(dataset));
+        Optional<String> inForce = store.inForce(dataset);
         return inForce.isPresent()
                 ? inForce
                 : store.history().stream()

@@ -114,7 +114,7 @@ public record SqlInputs(
 
     private static Optional<SameKey> sameKey(String dataset, Hdfs hdfs) throws IOException {
         ContractStore contracts = new ContractStore(hdfs);
-        Optional<String> sha256 = contracts.current().map(set -> set.contracts().get(dataset));
+        Optional<String> sha256 = contracts.inForce(dataset);
         return sha256.isPresent()
                 ? contracts.contract(dataset, sha256.get()).arrival().publish().sameKey()
                 : Optional.empty();

@@ -34,8 +34,7 @@ public final class StoredFiles implements FileLookup {
     /** The contract in force. */
     public DatasetContract contract(String dataset) throws IOException, NoAnswerException {
         ContractStore store = new ContractStore(hdfs);
-        String sha256 = store.current()
-                .map(set -> set.contracts().get(dataset))
+        String sha256 = store.inForce(dataset)
                 .orElseThrow(() -> new NoAnswerException(Message.of("command.unknown-dataset")
                         .with("dataset", dataset)
                         .with("hint", Message.NONE)));

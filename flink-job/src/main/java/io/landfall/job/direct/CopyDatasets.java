@@ -11,7 +11,6 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.store.ApplyContracts;
-import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
@@ -36,8 +35,7 @@ public record CopyDatasets(Hdfs from, Hdfs to) {
             return;
         }
         ContractStore store = new ContractStore(from);
-        Map<String, String> inForce =
-                new HashMap<>(store.current().map(ContractSet::contracts).orElse(Map.of()));
+        Map<String, String> inForce = new HashMap<>(store.inForce());
         inForce.remove(contract.dataset());
         List<Document> documents = new ArrayList<>();
         Queue<String> open = new ArrayDeque<>(datasets(contract));

@@ -3,7 +3,6 @@ package io.landfall.report.ledger;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.report.form.ReportRefusedException;
 import java.io.IOException;
@@ -27,8 +26,7 @@ public final class ContractsInForce implements Contracts {
     /** All that this release can read. */
     public List<DatasetContract> all() throws IOException {
         List<DatasetContract> all = new ArrayList<>();
-        for (Map.Entry<String, String> one :
-                store.current().map(ContractSet::contracts).orElse(Map.of()).entrySet()) {
+        for (Map.Entry<String, String> one : store.inForce().entrySet()) {
             try {
                 all.add(store.contract(one.getKey(), one.getValue()));
             } catch (InvalidContractException e) {
@@ -41,8 +39,7 @@ public final class ContractsInForce implements Contracts {
 
     /** The first one that names a form. */
     public DatasetContract using(String form) throws IOException {
-        Map<String, String> inForce =
-                store.current().map(ContractSet::contracts).orElse(Map.of());
+        Map<String, String> inForce = store.inForce();
         for (Map.Entry<String, String> one : new TreeMap<>(inForce).entrySet()) {
             DatasetContract contract = store.contract(one.getKey(), one.getValue());
             if (contract.report()
@@ -57,8 +54,7 @@ public final class ContractsInForce implements Contracts {
 
     @Override
     public DatasetContract of(String dataset) throws IOException {
-        Map<String, String> inForce =
-                store.current().map(ContractSet::contracts).orElse(Map.of());
+        Map<String, String> inForce = store.inForce();
         String sha256 = inForce.get(dataset);
         if (sha256 == null) {
             Message known = inForce.isEmpty()

@@ -3,12 +3,10 @@ package io.landfall.deployer.control;
 import io.landfall.contract.dataset.NearestName;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
-import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Set;
 
 /** Checks the name of a dataset against the contracts in force. */
@@ -21,11 +19,7 @@ public final class DatasetLookup {
      * @throws Refusal if no contract in force declares it
      */
     public static String of(WebHdfs hdfs, String meant) throws IOException {
-        Set<String> names = new ContractStore(new WebHdfsFiles(hdfs))
-                .current()
-                .map(ContractSet::contracts)
-                .map(Map::keySet)
-                .orElse(Set.of());
+        Set<String> names = new ContractStore(new WebHdfsFiles(hdfs)).inForce().keySet();
         if (!names.contains(meant)) {
             throw Refusal.wrongInput("there is no dataset '" + Terminal.plain(meant) + "'"
                     + NearestName.hint(meant, names)

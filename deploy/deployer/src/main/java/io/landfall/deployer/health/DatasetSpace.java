@@ -7,7 +7,6 @@ import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,8 +50,7 @@ final class DatasetSpace implements HealthCheck {
         hdfs.list(Layout.FULL).forEach(mark -> marked.add(mark.name()));
         List<Message> findings = new ArrayList<>();
         boolean isFull = false;
-        for (Map.Entry<String, String> each :
-                contracts.current().map(ContractSet::contracts).orElse(Map.of()).entrySet()) {
+        for (Map.Entry<String, String> each : contracts.inForce().entrySet()) {
             String dataset = each.getKey();
             long percent = percent(dataset, each.getValue());
             boolean full = percent >= PERCENT;

@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.settings.Setting;
-import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.deployer.flink.JobControl;
 import io.landfall.deployer.flink.StartException;
@@ -149,8 +148,7 @@ public final class Launcher {
     /** Says which contracts of the folder still have to be applied. */
     private List<DatasetContract> contractsInForce() throws IOException {
         ContractStore store = new ContractStore(new WebHdfsFiles(system.webHdfs()));
-        Map<String, String> inForce =
-                store.current().map(ContractSet::contracts).orElse(Map.of());
+        Map<String, String> inForce = store.inForce();
         List<DatasetContract> contracts = new ArrayList<>();
         for (Map.Entry<String, String> each : inForce.entrySet()) {
             contracts.add(store.contract(each.getKey(), each.getValue()));

@@ -106,10 +106,8 @@ final class GrowContract {
     }
 
     private Optional<DatasetContract> successor(DatasetContract contract) throws IOException {
-        Optional<String> other = new ContractStore(hdfs)
-                .current()
-                .map(set -> set.contracts().get(contract.dataset()))
-                .filter(sha256 -> !sha256.equals(contract.sha256()));
+        Optional<String> other =
+                new ContractStore(hdfs).inForce(contract.dataset()).filter(sha256 -> !sha256.equals(contract.sha256()));
         try {
             return other.isEmpty() ? Optional.empty() : Optional.of(contracts.of(contract.dataset(), other.get()));
         } catch (InvalidContractException e) {

@@ -52,9 +52,7 @@ public final class Migration {
         LegacyArchive archive = new LegacyArchive(hdfs);
         archive.fill();
         Set<String> inForce = new ContractStore(hdfs)
-                .current()
-                .map(set -> set.contracts().keySet())
-                .orElse(Set.of());
+                .inForce().keySet();
         List<String> summary = new ArrayList<>();
         for (String dataset : archive.datasets()) {
             summary.addAll(new MigrateDataset(settings, hdfs, dataset, events).run());
