@@ -242,10 +242,7 @@ final class Displacement {
             return rules.day(one).equals(rules.day(other));
         }
         return rules.contract().overview().time().isEmpty()
-                || one.facts()
-                        .span()
-                        .flatMap(span -> other.facts().span().filter(span::overlaps))
-                        .isPresent();
+                || one.spans(other, Span::overlaps).orElse(false);
     }
 
     private RowSet byTime(Version later, Version earlier) throws IOException {

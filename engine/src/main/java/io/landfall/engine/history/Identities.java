@@ -198,7 +198,7 @@ final class Identities {
 
     /** Without reading: whether either file is so long that goods would recur in it. */
     private boolean mayShowOrders(Version one, Version other) {
-        return (isLong(one) || isLong(other)) && Succession.mayShareTime(one, other) && !areSideBySide(one, other);
+        return (isLong(one) || isLong(other)) && one.mayShareTime(other) && !areSideBySide(one, other);
     }
 
     private static boolean isLong(Version version) {
@@ -240,10 +240,8 @@ final class Identities {
 
     /** Whether the names show that one of two versions revises the other: as a corrected copy, or as a later export. */
     boolean areNamedAsRevision(Version version, Version other, long pairs) {
-        boolean goesOn = version.facts()
-                .span()
-                .flatMap(span -> other.facts().span().filter(old -> span.last().isAfter(old.last())))
-                .isPresent();
+        boolean goesOn = version.spans(other, (span, old) -> span.last().isAfter(old.last()))
+                .orElse(false);
         return corrects(version, other, pairs)
                 || corrects(other, version, pairs)
                 || (goesOn

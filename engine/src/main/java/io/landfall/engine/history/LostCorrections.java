@@ -179,11 +179,7 @@ final class LostCorrections {
     }
 
     static boolean mayOverlap(Version old, Version version) {
-        return old.sender().equals(version.sender())
-                && old.facts()
-                        .span()
-                        .flatMap(span -> version.facts().span().map(span::overlaps))
-                        .orElse(true);
+        return old.sender().equals(version.sender()) && old.mayShareTime(version);
     }
 
     private Optional<Finding> find(Version version, Version old, RowSet counting, RowSet ending) throws IOException {

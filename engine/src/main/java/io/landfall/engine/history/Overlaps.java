@@ -59,12 +59,10 @@ final class Overlaps {
             return isNextExport(other, version);
         }
         return rules.is(SeriesRules.Kind.CUMULATIVE)
-                && version.facts()
-                        .span()
-                        .flatMap(span -> other.facts()
-                                .span()
-                                .filter(old -> span.covers(old) && span.last().isAfter(old.last())))
-                        .isPresent();
+                && version.spans(
+                                other,
+                                (span, old) -> span.covers(old) && span.last().isAfter(old.last()))
+                        .orElse(false);
     }
 
     /** The versions of the same day with which the series would let an original count in place of its corrected copy. */

@@ -71,7 +71,7 @@ final class ReleasedOverwrites {
             next = pending.get(next.decision().successor());
             Succession.Relation relation = succession.relate(next, ended);
             knownEdits.put(List.of(next.id(), ended.id()), relation.isEdit());
-            if (!Succession.mayShareTime(next, ended) || !(rows.isDamaged(next) || rows.isDamaged(ended))) {
+            if (!next.mayShareTime(ended) || !(rows.isDamaged(next) || rows.isDamaged(ended))) {
                 return relation.loss();
             }
             if (rows.isDamaged(ended)) {
@@ -131,7 +131,7 @@ final class ReleasedOverwrites {
                     .filter(other -> ONCE_ACCEPTED.contains(other.status())
                             && other.stored().rows() <= larger.stored().rows()
                             && !other.id().equals(larger.id())
-                            && Succession.mayShareTime(larger, other)
+                            && larger.mayShareTime(other)
                             && !rules.areOfTwoDates(larger, other))
                     .toList();
             ids = rows.resembling(larger, all).stream().map(Version::id).collect(Collectors.toSet());

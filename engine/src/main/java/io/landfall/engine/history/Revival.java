@@ -84,10 +84,7 @@ final class Revival {
     }
 
     private static boolean hasMovedOn(Version later, Version earlier) {
-        return later.facts()
-                .span()
-                .flatMap(now -> earlier.facts().span().filter(before -> Succession.hasMovedOn(now, before)))
-                .isPresent();
+        return later.spans(earlier, Succession::hasMovedOn).orElse(false);
     }
 
     /** A version stays overwritten by an edit. What counts for that edit is doubted if it lacks the version's rows. */

@@ -103,12 +103,7 @@ public final class Rules {
 
     /** Forms of two senders or periods have the same lines, and may have the same figures. */
     boolean areTwoForms(Version one, Version other) {
-        return isForm()
-                && (areOfTwoSenders(one, other)
-                        || one.facts()
-                                .span()
-                                .flatMap(span -> other.facts().span().filter(theirs -> !theirs.overlaps(span)))
-                                .isPresent());
+        return isForm() && (areOfTwoSenders(one, other) || !one.mayShareTime(other));
     }
 
     boolean hasSeries() {
@@ -263,11 +258,7 @@ public final class Rules {
         }
         SeriesRules series = contract.series().orElseThrow();
         if (time.isPresent()) {
-            return time.equals(series.dateColumn())
-                    && one.facts()
-                            .span()
-                            .flatMap(span -> other.facts().span().filter(theirs -> !theirs.overlaps(span)))
-                            .isPresent();
+            return time.equals(series.dateColumn()) && !one.mayShareTime(other);
         }
         // A workbook has the date of its last sheet, and may repeat the sheets before.
         return series.date() != SeriesRules.DateSource.SHEET

@@ -263,7 +263,7 @@ final class Succession {
         // The file may have been edited again before anyone answered.
         Version wrong = last.orElseThrow();
         Optional<Version> mended = endedEdits(pending, version)
-                .filter(edit -> edit.modified().isAfter(wrong.modified()) && !mayShareTime(edit, wrong))
+                .filter(edit -> edit.modified().isAfter(wrong.modified()) && !edit.mayShareTime(wrong))
                 .min(Comparator.comparing(Version::modified));
         return hasFigures(version, wrong) || (mended.isPresent() && hasFigures(mended.get(), wrong))
                 ? last
@@ -274,7 +274,7 @@ final class Succession {
     static Stream<Version> endedEdits(Pending pending, Version version) {
         return pending.at(version.path()).stream()
                 .filter(other -> other.status() == Status.EDITED || other.status() == Status.LEFT_OUT)
-                .filter(other -> !other.id().equals(version.id()) && mayShareTime(version, other));
+                .filter(other -> !other.id().equals(version.id()) && version.mayShareTime(other));
     }
 
     private static Optional<LocalDate> lastDay(Version version) {
@@ -295,9 +295,7 @@ final class Succession {
 
     /** Only then is it safe to keep what a version has overwritten. Otherwise that may have been the wrong file, or had wrong dates. */
     private boolean isNextPeriod(Version version, Version before) throws IOException {
-        boolean isLater = version.facts()
-                .span()
-                .flatMap(now -> before.facts().span().map(then -> hasMovedOn(now, then)))
+        boolean isLater = version.spans(before, Succession::hasMovedOn)
                 .or(() -> lastDay(version).flatMap(now -> lastDay(before).map(now::isAfter)))
                 .orElse(false);
         return Rules.areOfTwoSenders(version, before) || (isLater && !hasFigures(version, before));
@@ -329,13 +327,6 @@ final class Succession {
         return false;
     }
 
-    static boolean mayShareTime(Version one, Version other) {
-        return one.facts()
-                .span()
-                .flatMap(span -> other.facts().span().map(span::overlaps))
-                .orElse(true);
-    }
-
     /** Puts a version into the line of the last ended one that it edits, so that the two don't come back together. */
     private void joinLine(Pending pending, Version version, List<Version> ended) throws IOException {
         for (Version before : editable(pending, version, ended)) {
@@ -363,7 +354,7 @@ final class Succession {
                 .filter(other -> other.status() == Status.EDITED || other.status() == Status.OVERWRITTEN)
                 .filter(other ->
                         other.path().equals(version.path()) && other.stored().rows() > 0)
-                .filter(other -> mayShareTime(version, other) && !isFurther(version, other))
+                .filter(other -> version.mayShareTime(other) && !isFurther(version, other))
                 .sorted(Version.BY_TURN.reversed())
                 .toList();
     }

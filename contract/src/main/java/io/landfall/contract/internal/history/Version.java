@@ -11,6 +11,7 @@ import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -133,6 +134,16 @@ public record Version(
     /** Its date, or else its time of modification in a zone. */
     public LocalDateTime date(ZoneId zone) {
         return facts.date().orElseGet(() -> LocalDateTime.ofInstant(modified, zone));
+    }
+
+    /** Tests its span of time against that of another version; empty if one of them has none. */
+    public Optional<Boolean> spans(Version other, BiPredicate<Span, Span> test) {
+        return facts.span().flatMap(own -> other.facts.span().map(theirs -> test.test(own, theirs)));
+    }
+
+    /** False only if both have spans of time, and these lie apart. */
+    public boolean mayShareTime(Version other) {
+        return spans(other, Span::overlaps).orElse(true);
     }
 
     public Version with(Decision other) {

@@ -184,9 +184,7 @@ final class Comparisons {
     }
 
     private boolean shareTime(Version one, Version other) {
-        return one.facts()
-                .span()
-                .flatMap(span -> other.facts().span().map(span::overlaps))
+        return one.spans(other, Span::overlaps)
                 .orElse(one.facts().date().equals(other.facts().date())
                         && (one.facts().date().isPresent() || shape.rules().areUndated(one, other)));
     }
