@@ -8,7 +8,6 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
 import java.time.Clock;
@@ -64,12 +63,11 @@ public final class OwnCommands implements EventReaction {
                 .orElseGet(() -> handler.get().execute(transaction, request));
         events.publish(
                 transaction,
-                new StageEvent(
+                StageEvent.of(
                         event.id() + "-result",
                         event.key(),
                         StageEvent.BOT,
                         clock.instant(),
-                        EventType.COMMAND_RESULT.sequence(),
                         new EventData.CommandResult(
                                 event.id(),
                                 result.outcome(),

@@ -2,7 +2,6 @@ package io.landfall.bot.event;
 
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
 import java.time.Duration;
@@ -42,13 +41,7 @@ final class BrokerWatch {
     private void report(ServiceState state, Message detail, Instant now) {
         if (state != reported) {
             String id = SERVICE + "-" + state.name().toLowerCase(Locale.ROOT) + "-" + now.toEpochMilli();
-            take.accept(new StageEvent(
-                    id,
-                    SERVICE,
-                    StageEvent.BOT,
-                    now,
-                    EventType.SERVICE.sequence(),
-                    new ServiceChanged(SERVICE, state, detail)));
+            take.accept(StageEvent.of(id, SERVICE, StageEvent.BOT, now, new ServiceChanged(SERVICE, state, detail)));
             reported = state;
         }
     }

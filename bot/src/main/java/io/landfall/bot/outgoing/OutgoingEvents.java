@@ -4,7 +4,6 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class OutgoingEvents {
     /** Publishes a command. Those of one dataset have the same key, and so keep their order. */
     public void publishCommand(Transaction transaction, String id, EventData.Command command, Instant now) {
         String key = command.arguments().getOrDefault(Argument.DATASET.key(), command.verb());
-        publish(transaction, new StageEvent(id, key, StageEvent.BOT, now, EventType.COMMAND.sequence(), command));
+        publish(transaction, StageEvent.of(id, key, StageEvent.BOT, now, command));
     }
 
     /** Events that are not published yet, oldest first. */

@@ -11,7 +11,6 @@ import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Clock;
@@ -126,12 +125,11 @@ public final class ReportDeliveries implements DeliveryReaction {
             String chat = Long.toString(message.chatId());
             events.publish(
                     transaction,
-                    new StageEvent(
+                    StageEvent.of(
                             report.reportId() + "-delivered-" + chat,
                             report.reportId(),
                             StageEvent.BOT,
                             clock.instant(),
-                            EventType.REPORT_DELIVERED.sequence(),
                             new EventData.ReportDelivered(report.reportId(), report.dataset(), "telegram", chat)));
         }
     }

@@ -10,7 +10,6 @@ import io.landfall.bot.totals.SenderTotals;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.schedule.ArrivedFile;
@@ -175,12 +174,11 @@ public final class MissingFiles {
     private void say(Transaction transaction, String name, ServiceState state, Message detail, Instant now) {
         events.publish(
                 transaction,
-                new StageEvent(
+                StageEvent.of(
                         "service-" + name + "-" + state + "-" + now.toEpochMilli(),
                         name,
                         StageEvent.BOT,
                         now,
-                        EventType.SERVICE.sequence(),
                         new ServiceChanged(name, state, detail)));
     }
 

@@ -7,7 +7,6 @@ import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Command;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.sender.Sender;
@@ -67,12 +66,11 @@ final class NewSenders {
             Request request = Verb.ATTRIBUTE.with(Argument.DATASET, dataset);
             events.publish(
                     transaction,
-                    new StageEvent(
+                    StageEvent.of(
                             "senders-" + FileRef.idOf(name, now.toString()),
                             dataset,
                             StageEvent.BOT,
                             now,
-                            EventType.COMMAND.sequence(),
                             new Command(request.verb().word(), request.arguments(), "schedule")));
         }
     }

@@ -4,7 +4,6 @@ import io.landfall.bot.database.Database;
 import io.landfall.bot.outgoing.OutgoingEvents;
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
 import java.security.cert.X509Certificate;
@@ -36,12 +35,11 @@ public final class CertificateAlarm {
             Message detail = state == ServiceState.RUNNING
                     ? Message.of("service.running")
                     : endsAt(served.orElseThrow().getNotAfter().toInstant());
-            StageEvent event = new StageEvent(
+            StageEvent event = StageEvent.of(
                     SERVICE + "-" + state + "-" + now.toEpochMilli(),
                     SERVICE,
                     StageEvent.BOT,
                     now,
-                    EventType.SERVICE.sequence(),
                     new ServiceChanged(SERVICE, state, detail));
             database.change(transaction -> events.publish(transaction, event));
             published = state;

@@ -4,7 +4,6 @@ import io.landfall.cli.context.CommandContext;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.CommandResult;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.deployer.control.CommandClient;
 import io.landfall.deployer.status.Installation;
@@ -82,12 +81,11 @@ public final class AnswerOptions {
 
     /** A command of the person at the command line. */
     public static StageEvent command(String id, String verb, Map<String, String> arguments) {
-        return new StageEvent(
+        return StageEvent.of(
                 id,
                 arguments.getOrDefault("dataset", verb),
                 "/landfall/cli",
                 Instant.now(),
-                EventType.COMMAND.sequence(),
                 new EventData.Command(verb, arguments, "cli:" + System.getProperty("user.name", "admin")));
     }
 

@@ -53,12 +53,11 @@ public final class JobCommands implements AutoCloseable {
      * @param id of the command; given again, it changes nothing
      */
     void land(String dataset, String list, String id) throws IOException, InterruptedException {
-        StageEvent command = new StageEvent(
+        StageEvent command = StageEvent.of(
                 id,
                 dataset,
                 COLLECTOR,
                 Instant.now(),
-                EventType.COMMAND.sequence(),
                 new Command("land", Map.of("dataset", dataset, "list", list), "collector"));
         try {
             kafka.send(new ProducerRecord<>(EventType.COMMAND.topic(), dataset, CloudEventCodec.encode(command)))

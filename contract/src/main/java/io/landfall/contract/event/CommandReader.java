@@ -77,12 +77,11 @@ public final class CommandReader {
         return Optional.of(
                 problem.isPresent()
                         ? refusal(id, verb, Optional.ofNullable(arguments.get("dataset")), problem.get(), received)
-                        : new StageEvent(
+                        : StageEvent.of(
                                 id,
                                 key.length() > LONGEST_ID ? id : key,
                                 event.getSource().toString(),
                                 received,
-                                EventType.COMMAND.sequence(),
                                 new Command(verb, arguments, requestedBy)));
     }
 
@@ -146,12 +145,11 @@ public final class CommandReader {
     }
 
     private StageEvent refusal(String id, String verb, Optional<String> dataset, Message problem, Instant received) {
-        return new StageEvent(
+        return StageEvent.of(
                 id + "-result",
                 id,
                 part,
                 received,
-                EventType.COMMAND_RESULT.sequence(),
                 new CommandResult(id, Outcome.REFUSED, problem, Optional.of(verb), dataset));
     }
 

@@ -41,6 +41,11 @@ public record StageEvent(String id, String key, String source, Instant time, int
         return new StageEvent(file.key() + "-" + type.word(), file.fileId(), FLINK_JOB, time, type.sequence(), data);
     }
 
+    /** An event with the sequence of its type. */
+    public static StageEvent of(String id, String key, String source, Instant time, EventData data) {
+        return new StageEvent(id, key, source, time, EventType.of(data).sequence(), data);
+    }
+
     /** The event's type. */
     public EventType type() {
         return EventType.of(data);

@@ -1,7 +1,6 @@
 package io.landfall.deployer;
 
 import io.landfall.contract.event.EventData.Command;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import java.io.IOException;
 import java.time.Instant;
@@ -29,13 +28,8 @@ final class DailyCleanup {
             return;
         }
         String id = "janitor-" + today;
-        client.publish(new StageEvent(
-                id,
-                id,
-                StageEvent.DEPLOYER,
-                now,
-                EventType.COMMAND.sequence(),
-                new Command("janitor", Map.of(), Deployment.DEPLOYER)));
+        client.publish(
+                StageEvent.of(id, id, StageEvent.DEPLOYER, now, new Command("janitor", Map.of(), Deployment.DEPLOYER)));
         requested = today;
     }
 }

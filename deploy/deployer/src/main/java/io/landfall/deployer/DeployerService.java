@@ -6,7 +6,6 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.RedeployStep;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
@@ -239,12 +238,11 @@ final class DeployerService {
 
     private void publish(Deployment step) throws IOException, InterruptedException {
         Instant at = step.at(step.step()).orElse(Instant.EPOCH);
-        client.publish(new StageEvent(
+        client.publish(StageEvent.of(
                 step.commandId() + "-" + step.step().name().toLowerCase(Locale.ROOT),
                 step.commandId(),
                 StageEvent.DEPLOYER,
                 at,
-                EventType.REDEPLOY_STEP.sequence(),
                 new RedeployStep(
                         step.commandId(),
                         step.verb().word(),
@@ -275,12 +273,11 @@ final class DeployerService {
 
     private void answer(String commandId, DeploymentVerb verb, Outcome outcome, Message message, Instant at)
             throws IOException, InterruptedException {
-        client.publish(new StageEvent(
+        client.publish(StageEvent.of(
                 commandId + "-result",
                 verb.word(),
                 StageEvent.DEPLOYER,
                 at,
-                EventType.COMMAND_RESULT.sequence(),
                 new CommandResult(commandId, outcome, message, Optional.of(verb.word()), Optional.empty())));
     }
 

@@ -6,7 +6,6 @@ import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
@@ -298,12 +297,11 @@ public final class Control {
     }
 
     private static StageEvent result(StageEvent command, Given receipt) {
-        return new StageEvent(
+        return StageEvent.of(
                 command.id() + "-result",
                 command.key(),
                 StageEvent.FLINK_JOB,
                 receipt.at(),
-                EventType.COMMAND_RESULT.sequence(),
                 new CommandResult(
                         command.id(),
                         receipt.outcome(),

@@ -1,7 +1,6 @@
 package io.landfall.job.sealing;
 
 import io.landfall.contract.event.EventData.FileProgress;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.engine.hdfs.Hdfs;
@@ -122,12 +121,11 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
                 .flatMap(of -> of.ranges().stream())
                 .mapToLong(range -> range.rows().read())
                 .sum();
-        return new StageEvent(
+        return StageEvent.of(
                 file.key() + "-progress-" + known.size(),
                 file.fileId(),
                 StageEvent.FLINK_JOB,
                 Clock.systemUTC().instant(),
-                EventType.FILE_PROGRESS.sequence(),
                 new FileProgress(file, known.size(), done.splits(), rows));
     }
 

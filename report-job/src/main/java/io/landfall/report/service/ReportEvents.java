@@ -6,7 +6,6 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.ReportReady;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
@@ -95,8 +94,7 @@ final class ReportEvents {
     }
 
     private static StageEvent event(String id, String key, Instant time, EventData data) {
-        return new StageEvent(
-                id, key, StageEvent.REPORT_JOB, time, EventType.of(data).sequence(), data);
+        return StageEvent.of(id, key, StageEvent.REPORT_JOB, time, data);
     }
 
     private static String key(Optional<FileRef> file, String reportId) {

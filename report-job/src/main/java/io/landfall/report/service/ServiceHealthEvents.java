@@ -2,7 +2,6 @@ package io.landfall.report.service;
 
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
 import java.time.Clock;
@@ -53,12 +52,11 @@ final class ServiceHealthEvents {
     private boolean publish(ServiceState state, Message detail) throws InterruptedException {
         Instant now = clock.instant();
         try {
-            events.send(List.of(new StageEvent(
+            events.send(List.of(StageEvent.of(
                     "service-" + SERVICE + "-" + state + "-" + now.toEpochMilli(),
                     SERVICE,
                     StageEvent.REPORT_JOB,
                     now,
-                    EventType.SERVICE.sequence(),
                     new ServiceChanged(SERVICE, state, detail))));
             return true;
         } catch (KafkaException e) {

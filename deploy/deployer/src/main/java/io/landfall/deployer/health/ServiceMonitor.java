@@ -2,7 +2,6 @@ package io.landfall.deployer.health;
 
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.layout.Layout;
@@ -241,13 +240,8 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     private void publish(String service, ServiceHealth finding, Instant now) throws IOException, InterruptedException {
         LOG.info("{} is {}: {}", service, finding.state(), finding.detail());
         String id = service + "-" + finding.state().name().toLowerCase(Locale.ROOT) + "-" + now.toEpochMilli();
-        publisher.publish(new StageEvent(
-                id,
-                service,
-                StageEvent.DEPLOYER,
-                now,
-                EventType.SERVICE.sequence(),
-                new ServiceChanged(service, finding.state(), finding.detail())));
+        publisher.publish(StageEvent.of(
+                id, service, StageEvent.DEPLOYER, now, new ServiceChanged(service, finding.state(), finding.detail())));
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.cloudevents.CloudEvent;
 import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.FileErrors;
@@ -70,8 +69,7 @@ final class Alarms {
         Instant now = Instant.now();
         String id = changed.service().replace(':', '-') + "-"
                 + changed.state().name().toLowerCase(Locale.ROOT) + "-" + now.toEpochMilli();
-        unpublished.add(new StageEvent(
-                id, changed.service(), "/landfall/supervisor", now, EventType.SERVICE.sequence(), changed));
+        unpublished.add(StageEvent.of(id, changed.service(), "/landfall/supervisor", now, changed));
         notifyAll();
         try {
             files.write(changed.service(), text);

@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.event.EventData.DatasetsChanged;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
@@ -38,12 +37,11 @@ final class DatasetsEvent {
                 datasets.add(new Dataset(each.getKey(), each.getKey())); // its files wait, which the log explains
             }
         }
-        return new StageEvent(
+        return StageEvent.of(
                 "datasets-" + number,
                 "datasets",
                 StageEvent.FLINK_JOB,
                 set.at(),
-                EventType.DATASETS.sequence(),
                 new DatasetsChanged(number, datasets));
     }
 }

@@ -7,7 +7,6 @@ import io.landfall.contract.event.EventData.FileCorrected;
 import io.landfall.contract.event.EventData.FileFailed;
 import io.landfall.contract.event.EventData.FileSealed;
 import io.landfall.contract.event.EventData.MountChanged;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.deletion.Deletion;
 import io.landfall.contract.layout.FileRef;
@@ -106,12 +105,11 @@ public final class Landing {
     }
 
     private static StageEvent event(MountSeen seen, String inbox) {
-        return new StageEvent(
+        return StageEvent.of(
                 "mount-" + seen.state() + "-" + seen.seenAt().toEpochMilli(),
                 "mount",
                 StageEvent.FLINK_JOB,
                 seen.seenAt(),
-                EventType.MOUNT.sequence(),
                 new MountChanged(inbox, seen.state(), seen.coded()));
     }
 

@@ -2,7 +2,6 @@ package io.landfall.job.upgrade.migration;
 
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.LegacyLayout;
@@ -51,8 +50,7 @@ public final class Migration {
         Hdfs hdfs = Hdfs.connect(settings.hdfs());
         LegacyArchive archive = new LegacyArchive(hdfs);
         archive.fill();
-        Set<String> inForce = new ContractStore(hdfs)
-                .inForce().keySet();
+        Set<String> inForce = new ContractStore(hdfs).inForce().keySet();
         List<String> summary = new ArrayList<>();
         for (String dataset : archive.datasets()) {
             summary.addAll(new MigrateDataset(settings, hdfs, dataset, events).run());
@@ -75,12 +73,11 @@ public final class Migration {
     /** The bot's database is new, and knows of a pause only by its event. */
     private static StageEvent pauseEvent(String dataset, Instant since, Message message) {
         String id = "migration-pause-" + dataset;
-        return new StageEvent(
+        return StageEvent.of(
                 id + "-result",
                 dataset,
                 StageEvent.FLINK_JOB,
                 since,
-                EventType.COMMAND_RESULT.sequence(),
                 new CommandResult(id, Outcome.DONE, message, Optional.of("pause"), Optional.of(dataset)));
     }
 }

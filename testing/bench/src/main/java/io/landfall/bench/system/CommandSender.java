@@ -39,12 +39,11 @@ final class CommandSender implements AutoCloseable {
 
     /** Sends a command with these arguments. */
     String send(String verb, String dataset, Map<String, String> arguments) throws IOException, InterruptedException {
-        StageEvent command = new StageEvent(
+        StageEvent command = StageEvent.of(
                 "bench-" + UUID.randomUUID(),
                 dataset,
                 "/landfall/cli",
                 Instant.now(),
-                EventType.COMMAND.sequence(),
                 new EventData.Command(verb, arguments, "cli:bench"));
         try {
             producer.send(new ProducerRecord<>(

@@ -3,7 +3,6 @@ package io.landfall.chaos.system;
 import io.landfall.chaos.files.Dialect;
 import io.landfall.chaos.files.Mess;
 import io.landfall.contract.event.EventData;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.control.CommandClient;
@@ -174,8 +173,7 @@ public final class ChaosSystem {
     public Optional<EventData.CommandResult> ask(
             String id, String subject, EventData.Command command, Duration patience, Runnable meanwhile)
             throws InterruptedException {
-        StageEvent event =
-                new StageEvent(id, subject, "/landfall/chaos", Instant.now(), EventType.COMMAND.sequence(), command);
+        StageEvent event = StageEvent.of(id, subject, "/landfall/chaos", Instant.now(), command);
         try (CommandClient link = CommandClient.open(system.settings().bootstrapServers())) {
             return link.ask(event, patience, waited -> meanwhile.run());
         }
