@@ -12,6 +12,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.rest.RestMarks;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.liveness.Heartbeat;
@@ -199,9 +200,7 @@ public final class CollectMain {
         running.values().removeIf(one -> !one.thread().isAlive());
         wanted.forEach((name, work) -> {
             if (!running.containsKey(name)) {
-                Thread thread = new Thread(work.thread().get(), name);
-                thread.setDaemon(true);
-                thread.start();
+                Thread thread = Daemons.start(name, work.thread().get());
                 running.put(name, new Running(work.contract(), thread));
             }
         });

@@ -1,6 +1,7 @@
 package io.landfall.report;
 
 import io.landfall.contract.internal.rest.RestMarks;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.internal.upgrade.UpgradeNotes;
 import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.report.form.ReportRefusedException;
@@ -38,17 +39,13 @@ final class SparkAtRest {
     }
 
     void start(RestMarks marks) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        run(marks);
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                },
-                "rest");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("rest", () -> {
+            try {
+                run(marks);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     private void run(RestMarks marks) throws InterruptedException {

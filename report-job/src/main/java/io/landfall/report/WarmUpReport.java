@@ -10,6 +10,7 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.query.Extent;
@@ -58,17 +59,13 @@ final class WarmUpReport {
 
     /** Starts LibreOffice in the background, since Spark's start leaves a core free. */
     static void startPrinter(LibreOffice printer) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        printer.prepare();
-                    } catch (IOException e) {
-                        LOG.warn("the first PDF will take longer: {}", e.toString());
-                    }
-                },
-                "printer");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("printer", () -> {
+            try {
+                printer.prepare();
+            } catch (IOException e) {
+                LOG.warn("the first PDF will take longer: {}", e.toString());
+            }
+        });
     }
 
     void run() {

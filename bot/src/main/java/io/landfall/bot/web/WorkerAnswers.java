@@ -1,6 +1,7 @@
 package io.landfall.bot.web;
 
 import io.javalin.http.Context;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.engine.worker.NoAnswerException;
 import io.landfall.engine.worker.Worker;
 import io.landfall.engine.worker.WorkerRequest;
@@ -90,9 +91,7 @@ public final class WorkerAnswers {
         if (!calls.containsKey(key) && calls.size() < MAX_CALLS) {
             FutureTask<?> call = new FutureTask<>(() -> worker.ask(key.request()));
             calls.put(key, call);
-            Thread thread = new Thread(() -> run(key, call), "ask-worker");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("ask-worker", () -> run(key, call));
         }
         return Optional.ofNullable(calls.get(key));
     }

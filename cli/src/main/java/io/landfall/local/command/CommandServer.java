@@ -2,6 +2,7 @@ package io.landfall.local.command;
 
 import io.landfall.cli.CommandTree;
 import io.landfall.cli.context.CommandContext;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.deployer.DeployerMain;
 import io.landfall.deployer.status.Installation;
 import io.landfall.deployer.terminal.Terminal;
@@ -51,9 +52,7 @@ public final class CommandServer implements Runnable {
         LocalSettings settings = LocalSettings.load(home, System.getenv());
         Installation installation = new LocalInstallation(new LandfallSystem(settings));
         ServerSocket socket = new ServerSocket(settings.commandPort().port(), 0, InetAddress.getLoopbackAddress());
-        Thread thread = new Thread(new CommandServer(socket, home, installation), "commands");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("commands", new CommandServer(socket, home, installation));
         DeployerMain.main(arguments);
     }
 

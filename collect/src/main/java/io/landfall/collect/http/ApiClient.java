@@ -7,6 +7,7 @@ import io.landfall.collect.http.PublicAddresses.NotPublicException;
 import io.landfall.collect.login.Login;
 import io.landfall.collect.login.Logins;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.settings.OutboundProxy;
@@ -59,7 +60,8 @@ public final class ApiClient implements AutoCloseable {
     private final Set<String> allowed;
     private final ApiSecrets secrets;
     private final Duration patience;
-    private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(ApiClient::thread);
+    private final ScheduledExecutorService watch =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("end slow answers"));
 
     /**
      * Opens a client.
@@ -80,12 +82,6 @@ public final class ApiClient implements AutoCloseable {
                 allowed.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
         this.secrets = secrets;
         this.patience = patience;
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "end slow answers");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** An answer, or the address where it is. */

@@ -1,5 +1,6 @@
 package io.landfall.contract.liveness;
 
+import io.landfall.contract.internal.runtime.Daemons;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -35,9 +36,7 @@ public final class Heartbeat {
     public static void start(List<Thread> loops) {
         String file = System.getProperty(FILE);
         if (file != null) {
-            Thread thread = new Thread(() -> new Heartbeat(loops).run(Path.of(file)), "heartbeat");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("heartbeat", () -> new Heartbeat(loops).run(Path.of(file)));
         }
     }
 

@@ -3,6 +3,7 @@ package io.landfall.deployer;
 import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.deployer.flink.FlinkRest;
 import io.landfall.deployer.flink.JobControl;
@@ -172,9 +173,7 @@ public final class DeployerMain implements Callable<Integer> {
                 },
                 "service-monitor");
         thread.start();
-        Thread topics = new Thread(this::keepTopics, "topics");
-        topics.setDaemon(true);
-        topics.start();
+        Thread topics = Daemons.start("topics", this::keepTopics);
         Heartbeat.start(List.of(Thread.currentThread(), thread, topics));
         return thread;
     }

@@ -1,6 +1,7 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.event.EventData.MountState;
+import io.landfall.contract.internal.runtime.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -45,7 +46,7 @@ final class InboxEnumerator implements SplitEnumerator<InboxSplit, InboxState> {
     private final MountStateTracker mount;
     private final PendingSplits<InboxSplit> pending;
     private final Instant started;
-    private final ExecutorService scanner = Executors.newSingleThreadExecutor(InboxEnumerator::thread);
+    private final ExecutorService scanner = Executors.newSingleThreadExecutor(Daemons.named("scan the inbox"));
     private volatile @Nullable ScanReport last;
     private final AtomicLong errors = new AtomicLong();
     private volatile @Nullable Throwable failure;
@@ -86,12 +87,6 @@ final class InboxEnumerator implements SplitEnumerator<InboxSplit, InboxState> {
             throw new UncheckedIOException("the state of the inbox is damaged; restore another checkpoint", e);
         }
         return memory;
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "scan the inbox");
-        thread.setDaemon(true); // it may hang in a dead mount for ever
-        return thread;
     }
 
     @Override

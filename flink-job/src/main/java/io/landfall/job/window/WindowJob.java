@@ -1,6 +1,7 @@
 package io.landfall.job.window;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
@@ -104,20 +105,16 @@ public final class WindowJob {
     }
 
     private static void endWithParent() {
-        Thread watch = new Thread(
-                () -> {
-                    try {
-                        while (System.in.read() >= 0) {
-                            LOG.debug("nothing is said here");
-                        }
-                    } catch (IOException e) {
-                        LOG.debug("the other end is gone", e);
-                    }
-                    Runtime.getRuntime().halt(0); // whatever is under way is done again from the last checkpoint
-                },
-                "parent");
-        watch.setDaemon(true);
-        watch.start();
+        Daemons.start("parent", () -> {
+            try {
+                while (System.in.read() >= 0) {
+                    LOG.debug("nothing is said here");
+                }
+            } catch (IOException e) {
+                LOG.debug("the other end is gone", e);
+            }
+            Runtime.getRuntime().halt(0); // whatever is under way is done again from the last checkpoint
+        });
     }
 
     private void run() throws Exception {

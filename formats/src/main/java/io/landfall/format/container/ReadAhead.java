@@ -1,5 +1,6 @@
 package io.landfall.format.container;
 
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.format.source.SourceChannel;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,11 +22,7 @@ final class ReadAhead extends InputStream {
 
     private final InputStream in;
     private final Deque<Future<ByteBuffer>> ahead = new ArrayDeque<>();
-    private final ExecutorService reader = Executors.newSingleThreadExecutor(work -> {
-        Thread thread = new Thread(work, "read ahead");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService reader = Executors.newSingleThreadExecutor(Daemons.named("read ahead"));
     private ByteBuffer current = ByteBuffer.allocate(BLOCK).limit(0);
 
     ReadAhead(InputStream in) {

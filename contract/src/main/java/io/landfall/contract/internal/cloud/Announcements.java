@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.cloud;
 
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.store.ContractFiles;
 import io.landfall.contract.text.NameSpellings;
@@ -81,9 +82,7 @@ public final class Announcements {
             FutureTask<Boolean> writing = new FutureTask<>(() -> hdfs.writeNew(
                     COMPLETE + "/" + UUID.randomUUID(),
                     String.join("\n", versions).getBytes(StandardCharsets.UTF_8)));
-            Thread writer = new Thread(writing, "announce an upload");
-            writer.setDaemon(true);
-            writer.start();
+            Daemons.start("announce an upload", writing);
             writing.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

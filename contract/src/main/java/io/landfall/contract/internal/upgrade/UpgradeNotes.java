@@ -2,6 +2,7 @@ package io.landfall.contract.internal.upgrade;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.runtime.Daemons;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,9 +48,7 @@ public final class UpgradeNotes {
     /** The same with another client of HDFS. */
     public static void start(String service, Exists exists, Touch touch) {
         RENEWING.incrementAndGet();
-        Thread thread = new Thread(() -> run(service, exists, touch), "upgrade note");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("upgrade note", () -> run(service, exists, touch));
     }
 
     private static void run(String service, Exists exists, Touch touch) {

@@ -1,5 +1,6 @@
 package io.landfall.local.process;
 
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.liveness.Heartbeat;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -86,9 +87,7 @@ public interface Probe {
     static Probe blocking(Callable<Boolean> question) {
         return () -> {
             FutureTask<Boolean> answer = new FutureTask<>(question);
-            Thread thread = new Thread(answer, "probe");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("probe", answer);
             try {
                 return answer.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
             } catch (ExecutionException | TimeoutException e) {

@@ -1,5 +1,6 @@
 package io.landfall.local.process;
 
+import io.landfall.contract.internal.runtime.Daemons;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,9 +43,7 @@ public record Program(Path file) {
         try {
             process.getOutputStream().close();
             FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
-            Thread reader = new Thread(output, "output");
-            reader.setDaemon(true);
-            reader.start();
+            Daemons.start("output", output);
             List<String> lines = new String(
                             output.get(timeout.toMillis(), TimeUnit.MILLISECONDS), StandardCharsets.UTF_8)
                     .lines()

@@ -1,5 +1,6 @@
 package io.landfall.local.system;
 
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.settings.Setting;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -41,15 +42,11 @@ public final class FolderCheck {
         if (earlier != null) {
             return earlier.join();
         }
-        Thread thread = new Thread(
-                () -> {
-                    Optional<String> found = problem(folder, written);
-                    UNDER_WAY.remove(folder);
-                    check.complete(found);
-                },
-                "check folder");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("check folder", () -> {
+            Optional<String> found = problem(folder, written);
+            UNDER_WAY.remove(folder);
+            check.complete(found);
+        });
         return check.completeOnTimeout(
                         Optional.of("no answer within " + TIMEOUT_SECONDS + " s; check its mount"),
                         TIMEOUT_SECONDS,

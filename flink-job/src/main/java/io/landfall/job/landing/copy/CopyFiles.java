@@ -1,5 +1,6 @@
 package io.landfall.job.landing.copy;
 
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -66,15 +67,10 @@ public final class CopyFiles {
         this.copy = copy;
         this.history = new FileHistory(hdfs);
         this.readers = new ThreadPoolExecutor(
-                FILES_AT_ONCE, FILES_AT_ONCE, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), CopyFiles::thread);
+                FILES_AT_ONCE, FILES_AT_ONCE, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Daemons.named("read small files"));
         readers.allowCoreThreadTimeOut(true); // nothing closes this: threads without work end by themselves
     }
 
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "read small files");
-        thread.setDaemon(true);
-        return thread;
-    }
 
     /**
      * Reads the files of a claim.

@@ -6,6 +6,7 @@ import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,7 +30,7 @@ final class EventCollector {
     private static final int MOST_RECORDS = 10_000;
 
     private final KafkaConsumer<String, CloudEvent> consumer;
-    private final Thread listener;
+
     private final Map<String, Long> landed = new HashMap<>();
     private final Map<String, EventData.FileSealed> sealed = new HashMap<>();
     private final Map<String, Long> sealedAt = new HashMap<>();
@@ -54,9 +55,7 @@ final class EventCollector {
         consumer.assign(partitions);
         consumer.seekToEnd(partitions);
         partitions.forEach(consumer::position); // now, not with the first poll
-        listener = new Thread(this::listen, "events");
-        listener.setDaemon(true);
-        listener.start();
+        Daemons.start("events", this::listen);
     }
 
     /** Starts to collect events of files with this prefix. */

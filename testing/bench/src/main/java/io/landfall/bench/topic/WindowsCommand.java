@@ -3,6 +3,7 @@ package io.landfall.bench.topic;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.bench.system.LandfallContestant;
 import io.landfall.bench.system.MeasuredSystem;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.json.Json;
 import io.landfall.deployer.kafka.KafkaClients;
 import io.landfall.deployer.kafka.Topics;
@@ -117,9 +118,7 @@ public final class WindowsCommand implements Callable<Integer> {
         Topics.create(broker, TOPIC, 1);
         Topics.create(broker, RESULTS, 1);
         Results results = new Results(broker);
-        Thread reader = new Thread(results, "results");
-        reader.setDaemon(true);
-        reader.start();
+        Daemons.start("results", results);
         send(broker, WARM_UP.toSeconds() * rate);
         results.await(System.currentTimeMillis() / LENGTH.toMillis() * LENGTH.toMillis());
         landfall.pause("collect", true); // the process for windows is another one

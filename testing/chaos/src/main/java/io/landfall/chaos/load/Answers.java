@@ -3,6 +3,7 @@ package io.landfall.chaos.load;
 import io.landfall.chaos.files.Mess;
 import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.reading.Question;
 import io.landfall.deployer.terminal.Refusal;
@@ -20,11 +21,7 @@ final class Answers {
 
     private final ChaosSystem system;
     private final Set<String> underway = ConcurrentHashMap.newKeySet();
-    private final ExecutorService senders = Executors.newFixedThreadPool(2, work -> {
-        Thread thread = new Thread(work, "answers");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService senders = Executors.newFixedThreadPool(2, Daemons.named("answers"));
 
     Answers(ChaosSystem system) {
         this.system = system;

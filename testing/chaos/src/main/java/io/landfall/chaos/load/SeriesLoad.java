@@ -7,6 +7,7 @@ import io.landfall.chaos.oracle.PublishedEvents;
 import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.json.Json;
 import io.landfall.deployer.terminal.Refusal;
 import java.io.IOException;
@@ -79,9 +80,7 @@ public final class SeriesLoad {
     }
 
     public void start() {
-        Thread thread = new Thread(task, DATASET);
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start(DATASET, task);
     }
 
     /** Begins no further round. */

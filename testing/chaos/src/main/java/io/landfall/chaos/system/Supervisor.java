@@ -1,5 +1,6 @@
 package io.landfall.chaos.system;
 
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.deployer.flink.StartException;
 import io.landfall.local.process.PortCheck;
 import io.landfall.local.process.ProcessSpec;
@@ -69,10 +70,7 @@ public final class Supervisor {
     }
 
     private void watch(String name, Look look) {
-        Thread thread = new Thread(() -> lookAgainAndAgain(look), "supervise " + name);
-        thread.setDaemon(true);
-        threads.add(thread);
-        thread.start();
+        threads.add(Daemons.start("supervise " + name, () -> lookAgainAndAgain(look)));
     }
 
     private void lookAgainAndAgain(Look look) {
