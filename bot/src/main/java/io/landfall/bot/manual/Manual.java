@@ -1,8 +1,6 @@
 package io.landfall.bot.manual;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.landfall.contract.internal.runtime.Resources;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -28,12 +26,7 @@ final class Manual {
         if (!PATH.matcher(path).matches()) {
             return Optional.empty();
         }
-        try (InputStream content =
-                Manual.class.getResourceAsStream(path.equals(SETTINGS) ? SETTINGS_FILE : "docs/" + path)) {
-            return content == null ? Optional.empty() : Optional.of(content.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException("can't read " + path + " of the manual", e);
-        }
+        return Resources.find(Manual.class, path.equals(SETTINGS) ? SETTINGS_FILE : "docs/" + path);
     }
 
     /** A page in a language, or else in English. */

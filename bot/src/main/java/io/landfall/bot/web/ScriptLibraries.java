@@ -3,10 +3,7 @@ package io.landfall.bot.web;
 import io.javalin.http.ContentType;
 import io.javalin.http.Handler;
 import io.javalin.router.JavalinDefaultRoutingApi;
-import java.io.ByteArrayInputStream;
-import java.io.FileNotFoundException;
-import java.io.IOException;
-import java.io.InputStream;
+import io.landfall.contract.internal.runtime.Resources;
 import java.util.Properties;
 
 /** Serves the libraries of charts and grids from their WebJars. */
@@ -22,22 +19,12 @@ final class ScriptLibraries {
 
     private static Handler file(String library, String name) {
         return context -> {
-            Properties pom = new Properties();
-            pom.load(new ByteArrayInputStream(
-                    resource("/META-INF/maven/org.webjars.npm/" + library + "/pom.properties")));
+            Properties pom = Resources.properties(Resources.bytes(
+                    ScriptLibraries.class, "/META-INF/maven/org.webjars.npm/" + library + "/pom.properties"));
             String folder = "/META-INF/resources/webjars/" + library + "/" + pom.getProperty("version");
             context.contentType(name.endsWith(".css") ? ContentType.TEXT_CSS : ContentType.TEXT_JS)
                     .header("Cache-Control", "max-age=3600")
-                    .result(resource(folder + "/dist/" + name));
+                    .result(Resources.bytes(ScriptLibraries.class, folder + "/dist/" + name));
         };
-    }
-
-    private static byte[] resource(String path) throws IOException {
-        try (InputStream content = ScriptLibraries.class.getResourceAsStream(path)) {
-            if (content == null) {
-                throw new FileNotFoundException(path + " is not on the class path");
-            }
-            return content.readAllBytes();
-        }
     }
 }

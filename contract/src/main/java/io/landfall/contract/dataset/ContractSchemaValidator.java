@@ -9,13 +9,9 @@ import com.networknt.schema.PathType;
 import com.networknt.schema.SchemaValidatorsConfig;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.landfall.contract.internal.runtime.Resources;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
@@ -126,13 +122,7 @@ final class ContractSchemaValidator {
     private static JsonSchema load() {
         SchemaValidatorsConfig config =
                 SchemaValidatorsConfig.builder().pathType(PathType.JSON_POINTER).build();
-        try (InputStream stream =
-                Objects.requireNonNull(ContractSchemaValidator.class.getResourceAsStream(RESOURCE), RESOURCE)) {
-            String schema = new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-            return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                    .getSchema(schema, InputFormat.JSON, config);
-        } catch (IOException e) {
-            throw new UncheckedIOException("can't read " + RESOURCE, e);
-        }
+        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+                .getSchema(Resources.text(ContractSchemaValidator.class, RESOURCE), InputFormat.JSON, config);
     }
 }

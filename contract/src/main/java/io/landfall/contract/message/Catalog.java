@@ -1,10 +1,6 @@
 package io.landfall.contract.message;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.landfall.contract.internal.runtime.Resources;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -48,15 +44,8 @@ final class Catalog {
     }
 
     private static @Nullable Properties area(String name) {
-        try (InputStream in = Catalog.class.getResourceAsStream("en-ru/" + name + ".properties")) {
-            if (in == null) {
-                return null;
-            }
-            Properties sentences = new Properties();
-            sentences.load(new InputStreamReader(in, StandardCharsets.UTF_8));
-            return sentences;
-        } catch (IOException e) {
-            throw new UncheckedIOException("can't read the messages of " + name, e);
-        }
+        return Resources.find(Catalog.class, "en-ru/" + name + ".properties")
+                .map(Resources::properties)
+                .orElse(null);
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.publish.postgres;
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.runtime.Resources;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
@@ -12,8 +13,6 @@ import io.landfall.publish.targets.Queries;
 import io.landfall.publish.targets.Target;
 import io.landfall.publish.targets.TargetType;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -25,7 +24,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -119,10 +117,8 @@ public final class PostgresTarget implements Target {
         statement.execute(script("versions.sql"));
     }
 
-    static String script(String name) throws IOException {
-        try (InputStream script = Objects.requireNonNull(PostgresTarget.class.getResourceAsStream(name))) {
-            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    static String script(String name) {
+        return Resources.text(PostgresTarget.class, name);
     }
 
     @Override

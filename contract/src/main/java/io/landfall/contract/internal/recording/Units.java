@@ -1,16 +1,13 @@
 package io.landfall.contract.internal.recording;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.internal.runtime.Resources;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.reading.Conversion;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -22,7 +19,7 @@ public final class Units {
      * JSON with the units of each quantity. A unit has its spellings (English, Russian, others), its size, and its reading at the
      * quantity's zero. Sizes are the exact definitions, in a base that keeps them finite decimals where there is one.
      */
-    public static final String TABLE = read();
+    public static final String TABLE = Resources.text(Units.class, "units.json");
 
     private static final JsonNode QUANTITIES = Json.read(TABLE.getBytes(StandardCharsets.UTF_8), JsonNode.class);
     private static final Pattern PUNCTUATION = Pattern.compile("[\\s.·*^-]");
@@ -31,14 +28,6 @@ public final class Units {
     private static final Pattern CASE_MATTERS = Pattern.compile("[mм]\\p{Lu}\\p{Ll}?|M[VAm]|М[ВАм]|nm");
 
     private Units() {}
-
-    private static String read() {
-        try (InputStream table = Objects.requireNonNull(Units.class.getResourceAsStream("units.json"))) {
-            return new String(table.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     /** Empty unless the two are different units of one quantity. */
     public static Optional<Conversion> conversion(String from, String to) {

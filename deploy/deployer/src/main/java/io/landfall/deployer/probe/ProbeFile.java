@@ -2,6 +2,7 @@ package io.landfall.deployer.probe;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.runtime.Resources;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -12,8 +13,6 @@ import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -85,13 +84,6 @@ public final class ProbeFile {
     }
 
     public static byte[] resource(String name) {
-        try (InputStream in = ProbeFile.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalStateException("the program lacks its file " + name);
-            }
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.bytes(ProbeFile.class, name);
     }
 }

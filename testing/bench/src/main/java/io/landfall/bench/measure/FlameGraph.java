@@ -4,11 +4,10 @@ import com.sun.tools.attach.AgentInitializationException;
 import com.sun.tools.attach.AgentLoadException;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
+import io.landfall.contract.internal.runtime.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Locale;
 
 /**
@@ -55,14 +54,9 @@ public final class FlameGraph implements AutoCloseable {
         boolean isArm = System.getProperty("os.arch").equals("aarch64");
         String resource = (isMac ? "macos" : isArm ? "linux-arm64" : "linux-x64") + "/libasyncProfiler.so";
         Path library = folder.resolve("libasyncProfiler.so").toAbsolutePath();
-        try (InputStream in = FlameGraph.class.getClassLoader().getResourceAsStream(resource)) {
-            if (in == null) {
-                throw new IOException("async-profiler has no " + resource);
-            }
-            Files.createDirectories(folder);
-            Files.copy(in, library, StandardCopyOption.REPLACE_EXISTING);
-        }
-        return library;
+        Files.createDirectories(folder);
+        Files.deleteIfExists(library); // a process may have loaded it
+        return Files.write(library, Resources.bytes(FlameGraph.class, "/" + resource));
     }
 
     /** Ends the recording and writes the page, and the same as lines of text beside it, for those who count. */

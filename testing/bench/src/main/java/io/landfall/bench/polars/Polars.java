@@ -13,17 +13,16 @@ import io.landfall.bench.measure.ProcessMeter;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.runtime.Resources;
 import io.landfall.contract.json.Json;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -53,9 +52,7 @@ public final class Polars implements Contestant {
     /** Starts Python and waits until it has loaded its libraries. */
     public Polars(ContestantOptions options) throws IOException {
         Path script = options.folder().resolve(SCRIPT);
-        try (InputStream in = Objects.requireNonNull(Polars.class.getResourceAsStream(SCRIPT))) {
-            Files.write(script, in.readAllBytes());
-        }
+        Files.write(script, Resources.bytes(Polars.class, SCRIPT));
         ProcessBuilder command = new ProcessBuilder(PYTHON, script.toString());
         command.environment().put("POLARS_MAX_THREADS", Integer.toString(options.threads()));
         python = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -1,9 +1,8 @@
 package io.landfall.bench.report;
 
 import io.landfall.bench.data.CaseData;
+import io.landfall.contract.internal.runtime.Resources;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -150,10 +148,6 @@ final class ReportData {
     }
 
     static byte[] resource(String name) {
-        try (InputStream stream = Objects.requireNonNull(ReportData.class.getResourceAsStream(name), name)) {
-            return stream.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.bytes(ReportData.class, name);
     }
 }

@@ -1,9 +1,9 @@
 package io.landfall.bench.result;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.landfall.contract.internal.runtime.Resources;
 import io.landfall.contract.json.Json;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,12 +72,8 @@ public final class Report {
     }
 
     private Machine machine() throws IOException {
-        Properties versions = new Properties();
-        try (InputStream in = Report.class.getResourceAsStream("/io/landfall/bench/versions.properties")) {
-            if (in != null) {
-                versions.load(in);
-            }
-        }
+        Properties versions =
+                Resources.properties(Resources.bytes(Report.class, "/io/landfall/bench/versions.properties"));
         Map<String, String> libraries = new TreeMap<>();
         versions.stringPropertyNames().forEach(name -> libraries.put(name, versions.getProperty(name)));
         return Machine.here(home, libraries);
