@@ -3,20 +3,16 @@ package io.landfall.bot.database;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.internal.backup.BotCopies;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.text.Sha256;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -41,7 +37,7 @@ public final class DatabaseCopies {
     private boolean isHdfsAway;
     private int equalCopies;
     private String lastName = "";
-    private byte[] lastHash = new byte[0];
+    private String lastHash = "";
 
     /** The copies on this HDFS. */
     public DatabaseCopies(WebHdfs hdfs, Clock clock) {
@@ -94,16 +90,6 @@ public final class DatabaseCopies {
         return time;
     }
 
-    private static byte[] hash(Path file) throws IOException {
-        try (DigestInputStream in =
-                new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return in.getMessageDigest().digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
-
     /** HDFS may have lost a copy, or have got others from a backup. */
     private boolean isNewest(String name) throws IOException, InterruptedException {
         List<String> names = BotCopies.names(hdfs);
@@ -115,8 +101,8 @@ public final class DatabaseCopies {
             Path file = Files.createTempFile("landfall-bot-", ENDING);
             try {
                 String version = database.copyTo(file).version();
-                byte[] hash = hash(file);
-                boolean unchanged = Arrays.equals(hash, lastHash);
+                String hash = Sha256.hexOf(Files.newInputStream(file));
+                boolean unchanged = hash.equals(lastHash);
                 // Only when all kept copies are equal, so that what was erased stays in none of them.
                 if (mark.isEmpty() && unchanged && equalCopies >= KEPT && isNewest(lastName)) {
                     return;

@@ -60,7 +60,7 @@ public record Release(String id, Path jar, List<String> stateful) {
                         .toList();
             }
             String id = version.getProperty("version", "unknown") + "-"
-                    + sha256(jar).substring(0, SHORT);
+                    + Sha256.hexOf(Files.newInputStream(jar)).substring(0, SHORT);
             if (!id.matches("[A-Za-z0-9._-]+")) {
                 throw notOurs(jar);
             }
@@ -107,11 +107,4 @@ public record Release(String id, Path jar, List<String> stateful) {
         return entry == null ? Optional.empty() : Optional.of(file.getInputStream(entry));
     }
 
-    private static String sha256(Path file) throws IOException {
-        MessageDigest digest = Sha256.newDigest();
-        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-            in.transferTo(java.io.OutputStream.nullOutputStream());
-        }
-        return HexFormat.of().formatHex(digest.digest());
-    }
 }

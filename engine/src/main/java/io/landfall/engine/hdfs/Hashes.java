@@ -8,11 +8,6 @@ import java.util.HexFormat;
 public final class Hashes {
     private Hashes() {}
 
-    /** SHA-256 of some bytes. */
-    public static String sha256(byte[] content) {
-        return HexFormat.of().formatHex(digest("SHA-256").digest(content));
-    }
-
     /** The result of a digest, which begins anew. */
     public static String hex(MessageDigest digest) {
         return HexFormat.of().formatHex(digest.digest());

@@ -14,7 +14,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RowPlace;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Instant;
@@ -101,7 +101,7 @@ public record Corrections(
     public KeptCompanion write(Hdfs hdfs, String path, String name, Instant modified) throws IOException {
         byte[] json = Json.bytes(this);
         hdfs.write(path, json);
-        return new KeptCompanion(KeptCompanion.CORRECTIONS, name, path, json.length, modified, Hashes.sha256(json));
+        return new KeptCompanion(KeptCompanion.CORRECTIONS, name, path, json.length, modified, Sha256.hex(json));
     }
 
     /** Writes what a command has made into the folder of the corrected generation, so that they expire with it. */

@@ -1,9 +1,9 @@
 package io.landfall.job.contracts;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.draft.CleanNames;
 import io.landfall.engine.draft.FileKind;
-import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.trial.LocalFile;
 import io.landfall.job.arrival.FileNameCodec;
@@ -132,7 +132,7 @@ record WaitingFiles(Path inbox, String folder, Map<String, File> byName, List<St
 
     /** Changes with the names, sizes and times of some files. */
     String stamp(List<SourceFile> some) {
-        return Hashes.sha256(some.stream()
+        return Sha256.hex(some.stream()
                 .map(source -> file(source).toString())
                 .collect(Collectors.joining("\n"))
                 .getBytes(StandardCharsets.UTF_8));

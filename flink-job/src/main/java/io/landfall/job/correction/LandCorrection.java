@@ -8,7 +8,7 @@ import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Sender;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.format.source.UnreadableFileException;
@@ -87,7 +87,7 @@ public final class LandCorrection {
         DatasetContract contract = contracts.of(claim.unit().dataset(), claim.contract());
         RawCopy raw = RawCopy.single(Layout.raw(claim.unit(), claim.date()));
         byte[] content = inputs.keep(file, raw);
-        entry.contract(contract.version(), contract.sha256()).content(Optional.of(raw), Hashes.sha256(content));
+        entry.contract(contract.version(), contract.sha256()).content(Optional.of(raw), Sha256.hex(content));
         Map<String, List<Row>> rows =
                 new CorrectedTable(contract).read(file.file().name(), content, file.arrivedAt());
         Optional<Sender> sender = contract.senders().ofFolder(file.file().name());

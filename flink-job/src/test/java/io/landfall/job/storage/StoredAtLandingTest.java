@@ -7,7 +7,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.store.ApplyContracts;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.parsing.BatchReader;
@@ -220,7 +220,7 @@ class StoredAtLandingTest {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path path = store.relativize(file);
                 if (path.startsWith("curated") || path.startsWith("quarantine")) {
-                    parts.put(path.toString(), Hashes.sha256(Files.readAllBytes(file)));
+                    parts.put(path.toString(), Sha256.hex(Files.readAllBytes(file)));
                 }
             }
         }

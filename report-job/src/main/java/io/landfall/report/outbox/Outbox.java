@@ -8,7 +8,6 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.Sha256;
 import io.landfall.report.query.Provenance;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -18,12 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.security.DigestInputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +88,8 @@ public final class Outbox {
         String name = baseName + "." + kind;
         put(place, name, content);
         Path document = place.resolve(name);
-        return new Document(kind, dataset + "/" + name, Files.size(document), sha256(document));
+        return new Document(
+                kind, dataset + "/" + name, Files.size(document), Sha256.hexOf(Files.newInputStream(document)));
     }
 
     /** The names for people of a dataset's documents. */
@@ -233,7 +231,8 @@ public final class Outbox {
     private boolean isWhole(ReportRecord record) throws IOException {
         for (Document document : record.report().documents()) {
             Path path = path(document);
-            if (!Files.isRegularFile(path) || !sha256(path).equals(document.sha256())) {
+            if (!Files.isRegularFile(path)
+                    || !Sha256.hexOf(Files.newInputStream(path)).equals(document.sha256())) {
                 return false;
             }
         }
@@ -249,14 +248,6 @@ public final class Outbox {
                 return Optional.empty();
             }
             throw e;
-        }
-    }
-
-    private static String sha256(Path path) throws IOException {
-        try (InputStream file = Files.newInputStream(path);
-                DigestInputStream digesting = new DigestInputStream(file, Sha256.newDigest())) {
-            digesting.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(digesting.getMessageDigest().digest());
         }
     }
 }

@@ -10,8 +10,8 @@ import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Table;
+import io.landfall.contract.text.Sha256;
 import io.landfall.contract.text.UntrustedText;
-import io.landfall.engine.hdfs.Hashes;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -307,7 +307,7 @@ public final class Decisions {
 
     /** A {@link Question#scope()}. */
     public static String scope(Collection<String> texts) {
-        return Hashes.sha256(String.join("\n", texts).getBytes(StandardCharsets.UTF_8))
+        return Sha256.hex(String.join("\n", texts).getBytes(StandardCharsets.UTF_8))
                 .substring(0, 12);
     }
 

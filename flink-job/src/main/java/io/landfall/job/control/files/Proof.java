@@ -11,6 +11,7 @@ import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.manifest.Corrections;
@@ -173,10 +174,10 @@ public final class Proof {
             KeptCompanion kept = entry.corrections().get();
             look(deviations, entry, kept.path(), found -> {
                 byte[] json = hdfs.readExisting(kept.path());
-                if (!Hashes.sha256(json).equals(kept.sha256())) {
+                if (!Sha256.hex(json).equals(kept.sha256())) {
                     found.add(Message.of("verify.hash")
                             .with("path", kept.path())
-                            .with("sha256", Hashes.sha256(json))
+                            .with("sha256", Sha256.hex(json))
                             .with("expected", kept.sha256()));
                 }
                 read.add(Json.read(json, Corrections.class));

@@ -1,12 +1,12 @@
 package io.landfall.job.landing.copy;
 
-import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.ScanInPassing;
 import io.landfall.engine.manifest.Inspection;
@@ -23,11 +23,8 @@ import io.landfall.job.landing.copy.Inputs.Input;
 import io.landfall.job.landing.generation.FileHistory;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,10 +64,14 @@ public final class CopyFiles {
         this.copy = copy;
         this.history = new FileHistory(hdfs);
         this.readers = new ThreadPoolExecutor(
-                FILES_AT_ONCE, FILES_AT_ONCE, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Daemons.named("read small files"));
+                FILES_AT_ONCE,
+                FILES_AT_ONCE,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Daemons.named("read small files"));
         readers.allowCoreThreadTimeOut(true); // nothing closes this: threads without work end by themselves
     }
-
 
     /**
      * Reads the files of a claim.
@@ -259,7 +260,7 @@ public final class CopyFiles {
     }
 
     private static CopiedFile inspected(ClaimedFile file, FindSender senders, byte[] content) throws IOException {
-        String sha256 = Hashes.sha256(content);
+        String sha256 = Sha256.hex(content);
 
         Original original = new BytesOriginal(content);
         return senders.read(
@@ -285,7 +286,7 @@ public final class CopyFiles {
                 .toList();
         String known = earlier.get().sha256();
         try {
-            String sha256 = known.isEmpty() ? sha256(raw.get(), file.bytes()) : known;
+            String sha256 = known.isEmpty() ? Sha256.hexOf(hdfs.open(raw.get(), file.bytes())) : known;
             CopiedFile copied = new CopiedFile(
                     file,
                     sha256,
@@ -302,13 +303,5 @@ public final class CopyFiles {
                     raw,
                     kept -> Map.of(file.file().key(), raw.get()));
         }
-    }
-
-    private String sha256(RawCopy copy, long length) throws IOException {
-        MessageDigest digest = Hashes.digest("SHA-256");
-        try (InputStream in = new DigestInputStream(hdfs.open(copy, length), digest)) {
-            in.transferTo(OutputStream.nullOutputStream());
-        }
-        return Hashes.hex(digest);
     }
 }

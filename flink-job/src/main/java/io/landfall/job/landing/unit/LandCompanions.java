@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.CompanionParameters;
 import io.landfall.engine.inspection.Witness;
@@ -85,7 +85,7 @@ final class LandCompanions {
             throws IOException {
         String target = path(rawPath, companion.name());
         hdfs.write(target, content);
-        return new KeptCompanion(companion.name(), entryName, target, content.length, modified, Hashes.sha256(content));
+        return new KeptCompanion(companion.name(), entryName, target, content.length, modified, Sha256.hex(content));
     }
 
     /**

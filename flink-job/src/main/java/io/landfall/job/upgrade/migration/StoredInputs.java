@@ -3,7 +3,7 @@ package io.landfall.job.upgrade.migration;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
@@ -15,9 +15,6 @@ import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -72,13 +69,11 @@ public final class StoredInputs implements Inputs {
     }
 
     private boolean isIntact(Copy copy, long bytes) throws IOException {
-        MessageDigest digest = Hashes.digest("SHA-256");
-        try (InputStream in = new DigestInputStream(hdfs.open(copy.raw(), bytes), digest)) {
-            in.transferTo(OutputStream.nullOutputStream());
+        try {
+            return Sha256.hexOf(hdfs.open(copy.raw(), bytes)).equals(copy.sha256());
         } catch (FileNotFoundException | EOFException | ChecksumException e) {
             return false;
         }
-        return Hashes.hex(digest).equals(copy.sha256());
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.landfall.job.landing.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.layout.Layout;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.RunningJob;
 import io.landfall.job.arrival.ArrivalNotice.SettlingFile;
@@ -39,7 +39,7 @@ class CopyEarlyTest {
             properties:
               - {name: id, logicalType: integer}
         """;
-    private static final String SHA256 = Hashes.sha256(CONTRACT.getBytes(StandardCharsets.UTF_8));
+    private static final String SHA256 = Sha256.hex(CONTRACT.getBytes(StandardCharsets.UTF_8));
     private static final Input INPUT = new Input("notes", "a.csv", 5, Instant.ofEpochSecond(1_000));
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor();

@@ -7,7 +7,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class FileIndexTest {
     }
 
     private static String sha256(int unit, int file) {
-        return Hashes.sha256(new byte[] {(byte) unit, (byte) (unit >> 8), (byte) file});
+        return Sha256.hex(new byte[] {(byte) unit, (byte) (unit >> 8), (byte) file});
     }
 
     /** Writes the ledger of a unit, as the job does. */

@@ -1,5 +1,6 @@
 package io.landfall.chaos.load;
 
+import io.landfall.contract.text.Sha256;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.contract.json.Json;
@@ -140,7 +141,7 @@ public final class ReportsLoad implements Load {
                 kinds.add(document.path("kind").asText());
                 Path file = outbox.resolveSibling(document.path("path").asText());
                 if (!Files.exists(file)
-                        || !sha256(file).equals(document.path("sha256").asText())) {
+                        || !Sha256.hexOf(Files.newInputStream(file)).equals(document.path("sha256").asText())) {
                     wrong.add(file + " is not what its record says");
                 }
             }
@@ -195,11 +196,4 @@ public final class ReportsLoad implements Load {
         return announced;
     }
 
-    private static String sha256(Path file) throws IOException {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
 }
