@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormCheck;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
@@ -37,7 +38,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.spark.sql.SparkSession;
 import org.jspecify.annotations.Nullable;
@@ -205,17 +205,13 @@ final class PreviewForm implements Callable<Integer> {
 
     /** Changes when a file of the form does; files that Word keeps beside an open document don't count. */
     private static long changed(Path form) throws IOException {
-        if (!Files.isDirectory(form)) {
-            return 0;
+        long sum = 0;
+        for (Path one : FolderTree.children(form).stream()
+                .filter(path -> !FormFolder.isTemporary(path))
+                .toList()) {
+            sum = 31 * sum + Files.getLastModifiedTime(one).toMillis() + Files.size(one);
         }
-        try (Stream<Path> files = Files.list(form)) {
-            long sum = 0;
-            for (Path one :
-                    files.filter(path -> !FormFolder.isTemporary(path)).sorted().toList()) {
-                sum = 31 * sum + Files.getLastModifiedTime(one).toMillis() + Files.size(one);
-            }
-            return Math.abs(sum);
-        }
+        return Math.abs(sum);
     }
 
     private void say(String line) {

@@ -1,6 +1,7 @@
 package io.landfall.cli.demo;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.Sha256;
@@ -11,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Puts the samples into the inbox as a person would: whole files, each under its own name. */
 public final class DemoFiles {
@@ -39,14 +39,10 @@ public final class DemoFiles {
         List<DemoFile> files = new ArrayList<>();
         for (DatasetContract contract : contracts) {
             Path folder = samples.resolve(contract.dataset());
-            if (!Files.isDirectory(folder)) {
-                continue;
-            }
-            try (Stream<Path> children = Files.list(folder)) {
-                for (Path sample :
-                        children.filter(Files::isRegularFile).sorted().toList()) {
-                    files.add(put(contract, sample, ledger));
-                }
+            for (Path sample : FolderTree.children(folder).stream()
+                    .filter(Files::isRegularFile)
+                    .toList()) {
+                files.add(put(contract, sample, ledger));
             }
         }
         return files;

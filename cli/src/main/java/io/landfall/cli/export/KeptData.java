@@ -2,6 +2,7 @@ package io.landfall.cli.export;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
@@ -69,14 +70,10 @@ sealed interface KeptData {
 
         @Override
         public List<String> names(String folder) throws IOException {
-            if (!Files.isDirectory(root.resolve(folder))) {
-                return List.of();
-            }
-            try (Stream<Path> children = Files.list(root.resolve(folder))) {
-                return children.map(child -> String.valueOf(child.getFileName()))
-                        .sorted()
-                        .toList();
-            }
+            return FolderTree.children(root.resolve(folder)).stream()
+                    .map(child -> String.valueOf(child.getFileName()))
+                    .sorted()
+                    .toList();
         }
 
         @Override

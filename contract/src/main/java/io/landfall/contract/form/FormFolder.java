@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.landfall.contract.event.ReportField;
+import io.landfall.contract.internal.disk.FolderTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,15 +83,11 @@ public record FormFolder(Path folder, FormFile file, Map<String, String> queries
 
     /** Names of the forms in a folder. */
     public static List<String> names(Path forms) throws IOException {
-        if (!Files.isDirectory(forms)) {
-            return List.of();
-        }
-        try (Stream<Path> folders = Files.list(forms)) {
-            return folders.filter(folder -> Files.isRegularFile(folder.resolve("form.yaml")))
-                    .map(folder -> String.valueOf(folder.getFileName()))
-                    .sorted()
-                    .toList();
-        }
+        return FolderTree.children(forms).stream()
+                .filter(folder -> Files.isRegularFile(folder.resolve("form.yaml")))
+                .map(folder -> String.valueOf(folder.getFileName()))
+                .sorted()
+                .toList();
     }
 
     /** The form's name. */

@@ -1,5 +1,6 @@
 package io.landfall.deployer;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Sha256;
@@ -9,16 +10,12 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 
@@ -77,15 +74,11 @@ public record Release(String id, Path jar, List<String> stateful) {
      * @throws Refusal if there is none
      */
     public static Path newestIn(Path folder) throws IOException {
-        if (Files.isDirectory(folder)) {
-            try (Stream<Path> files = Files.list(folder)) {
-                Optional<Path> newest = files.filter(file ->
-                                JAR.matcher(file.getFileName().toString()).matches())
-                        .max(Comparator.naturalOrder());
-                if (newest.isPresent()) {
-                    return newest.get();
-                }
-            }
+        Optional<Path> newest = FolderTree.children(folder).stream()
+                .filter(file -> JAR.matcher(file.getFileName().toString()).matches())
+                .max(Comparator.naturalOrder());
+        if (newest.isPresent()) {
+            return newest.get();
         }
         throw Refusal.broken("no job jar in " + folder + "; run ./landfall build");
     }
@@ -106,5 +99,4 @@ public record Release(String id, Path jar, List<String> stateful) {
         ZipEntry entry = file.getEntry(name);
         return entry == null ? Optional.empty() : Optional.of(file.getInputStream(entry));
     }
-
 }

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
@@ -65,11 +64,7 @@ record Programs(Path folder, int version) {
             folders.add(Path.of(each));
         }
         Path debian = Path.of("/usr/lib/postgresql");
-        if (Files.isDirectory(debian)) {
-            try (Stream<Path> versions = Files.list(debian)) {
-                versions.forEach(version -> folders.add(version.resolve("bin")));
-            }
-        }
+        FolderTree.children(debian).forEach(version -> folders.add(version.resolve("bin")));
         List<Programs> found = new ArrayList<>();
         for (Path folder : folders) {
             if (Files.isExecutable(folder.resolve("initdb"))) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -44,7 +43,7 @@ public record ClassArchives(Path folder) {
             }
             Files.createDirectories(build);
             Files.write(build.resolve(COMMAND), List.of(java, "-cp", classPath));
-            for (Path other : children(folder.resolve(hash(classPath)))) {
+            for (Path other : FolderTree.children(folder.resolve(hash(classPath)))) {
                 if (!other.equals(build)) {
                     removeOutdated(other);
                 }
@@ -144,8 +143,8 @@ public record ClassArchives(Path folder) {
 
     private List<Path> unwritten() throws IOException {
         List<Path> builds = new ArrayList<>();
-        for (Path classPath : children(folder)) {
-            for (Path build : children(classPath)) {
+        for (Path classPath : FolderTree.children(folder)) {
+            for (Path build : FolderTree.children(classPath)) {
                 if (!Files.exists(build.resolve(ARCHIVE)) && !lists(build).isEmpty()) {
                     builds.add(build);
                 }
@@ -155,7 +154,7 @@ public record ClassArchives(Path folder) {
     }
 
     private static List<Path> lists(Path build) throws IOException {
-        return children(build).stream()
+        return FolderTree.children(build).stream()
                 .filter(file -> file.toString().endsWith(LIST))
                 .toList();
     }
@@ -164,7 +163,7 @@ public record ClassArchives(Path folder) {
     private static String describe(List<Path> libs) throws IOException {
         StringBuilder jars = new StringBuilder();
         for (Path lib : libs) {
-            for (Path file : children(lib)) {
+            for (Path file : FolderTree.children(lib)) {
                 if (file.toString().endsWith(".jar")) {
                     jars.append(file)
                             .append(Files.size(file))
@@ -174,15 +173,6 @@ public record ClassArchives(Path folder) {
             }
         }
         return jars.toString();
-    }
-
-    private static List<Path> children(Path parent) throws IOException {
-        if (!Files.isDirectory(parent)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(parent)) {
-            return files.toList();
-        }
     }
 
     private static String hash(String text) {

@@ -151,14 +151,10 @@ final class FreshSystem implements AutoCloseable {
     }
 
     private static List<String> names(Path folder, String suffix) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(suffix) && !name.startsWith("."))
-                    .map(name -> name.substring(0, name.length() - suffix.length()))
-                    .toList();
-        }
+        return FolderTree.children(folder).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.endsWith(suffix) && !name.startsWith("."))
+                .map(name -> name.substring(0, name.length() - suffix.length()))
+                .toList();
     }
 }

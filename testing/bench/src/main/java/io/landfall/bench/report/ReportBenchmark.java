@@ -173,14 +173,11 @@ public final class ReportBenchmark implements Callable<Integer> {
     static double await(Path outbox, String ending, long since) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (System.nanoTime() < deadline) {
-            if (Files.isDirectory(outbox)) {
-                try (Stream<Path> files = Files.list(outbox)) {
-                    Optional<Path> found = files.filter(file -> file.toString().endsWith(ending))
-                            .findFirst();
-                    if (found.isPresent()) {
-                        return (System.nanoTime() - since) / 1e9;
-                    }
-                }
+            Optional<Path> found = FolderTree.children(outbox).stream()
+                    .filter(file -> file.toString().endsWith(ending))
+                    .findFirst();
+            if (found.isPresent()) {
+                return (System.nanoTime() - since) / 1e9;
             }
             TimeUnit.MILLISECONDS.sleep(GLANCE_MILLIS);
         }

@@ -1,25 +1,22 @@
 package io.landfall.chaos.load;
 
-import io.landfall.contract.text.Sha256;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.chaos.system.ChaosSystem;
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.text.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -117,13 +114,9 @@ public final class ReportsLoad implements Load {
     }
 
     private static List<Path> records(Path outbox) throws IOException {
-        if (!Files.isDirectory(outbox)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(outbox)) {
-            return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.json"))
-                    .toList();
-        }
+        return FolderTree.children(outbox).stream()
+                .filter(file -> file.getFileName().toString().matches("[^.].*\\.json"))
+                .toList();
     }
 
     private static List<String> wrong(Path outbox, int files, String bootstrapServers) throws IOException {
@@ -141,7 +134,8 @@ public final class ReportsLoad implements Load {
                 kinds.add(document.path("kind").asText());
                 Path file = outbox.resolveSibling(document.path("path").asText());
                 if (!Files.exists(file)
-                        || !Sha256.hexOf(Files.newInputStream(file)).equals(document.path("sha256").asText())) {
+                        || !Sha256.hexOf(Files.newInputStream(file))
+                                .equals(document.path("sha256").asText())) {
                     wrong.add(file + " is not what its record says");
                 }
             }
@@ -195,5 +189,4 @@ public final class ReportsLoad implements Load {
         }
         return announced;
     }
-
 }

@@ -28,7 +28,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InterruptException;
 
 /**
@@ -229,15 +228,12 @@ public final class Chaos {
 
     private void endLeftovers() throws IOException, InterruptedException {
         Path runs = folder.resolveSibling(".");
-        if (!Files.isDirectory(runs)) {
-            return;
-        }
-        try (Stream<Path> earlier = Files.list(runs.normalize())) {
-            for (Path run : earlier.filter(Files::isDirectory).toList()) {
-                int ended = ChaosSystem.endLeftovers(run, home);
-                if (ended > 0) {
-                    terminal.say("ended " + ended + " processes that an earlier run left; its data are in " + run);
-                }
+        for (Path run : FolderTree.children(runs.normalize()).stream()
+                .filter(Files::isDirectory)
+                .toList()) {
+            int ended = ChaosSystem.endLeftovers(run, home);
+            if (ended > 0) {
+                terminal.say("ended " + ended + " processes that an earlier run left; its data are in " + run);
             }
         }
     }
