@@ -3,7 +3,6 @@ package io.landfall.engine.hdfs;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.store.ContractStore;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The contracts under which files were found, by their hash. Those that were asked for last are kept in memory. */
@@ -11,14 +10,7 @@ public final class PinnedContracts {
     private static final int KEPT = 100;
 
     private final ContractStore store;
-    private final Map<String, DatasetContract> known = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, DatasetContract> eldest) {
-            return size() > KEPT;
-        }
-    };
+    private final Map<String, DatasetContract> known = new LastUsed<>(KEPT);
 
     /** Reads them from this file system. */
     public PinnedContracts(Hdfs hdfs) {

@@ -1,11 +1,11 @@
 package io.landfall.job.landing;
 
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.LastUsed;
 import io.landfall.engine.manifest.Manifest;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public final class RecentManifests {
     private static final int MAX_MANIFESTS = 8;
-    private static final Map<Version, Manifest> KEPT = Collections.synchronizedMap(new LastUsed());
+    private static final Map<Version, Manifest> KEPT = Collections.synchronizedMap(new LastUsed<>(MAX_MANIFESTS));
 
     private RecentManifests() {}
 
@@ -36,17 +36,4 @@ public final class RecentManifests {
     }
 
     private record Version(String root, String path, Instant modified) {}
-
-    private static final class LastUsed extends LinkedHashMap<Version, Manifest> {
-        private static final long serialVersionUID = 1L;
-
-        LastUsed() {
-            super(16, 0.75f, true);
-        }
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Version, Manifest> eldest) {
-            return size() > MAX_MANIFESTS;
-        }
-    }
 }

@@ -6,6 +6,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.LastUsed;
 import io.landfall.job.landing.Claim;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,14 +54,7 @@ public final class FileHistory {
         private final Object claims = new Object();
 
         /** Entries of the units that were asked for last. */
-        private final Map<UnitRef, SealedUnit> entries = new LinkedHashMap<>(8, 0.75f, true) {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<UnitRef, SealedUnit> eldest) {
-                return size() > UNITS_KEPT;
-            }
-        };
+        private final Map<UnitRef, SealedUnit> entries = new LastUsed<>(UNITS_KEPT);
 
         Shared(String dataset) {
             sealed = new FileIndex(dataset);

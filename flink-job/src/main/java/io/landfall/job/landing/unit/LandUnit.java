@@ -12,6 +12,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.LastUsed;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest;
@@ -40,7 +41,6 @@ import java.io.InterruptedIOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,14 +81,7 @@ public final class LandUnit {
     private final boolean storesRows;
     private final Map<String, Integer> toProveFirst = new ConcurrentHashMap<>();
 
-    private final Map<UnitRef, Boolean> done = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<UnitRef, Boolean> eldest) {
-            return size() > UNITS_REMEMBERED;
-        }
-    };
+    private final Map<UnitRef, Boolean> done = new LastUsed<>(UNITS_REMEMBERED);
 
     /** Lands files of the inbox, and what the collector fetched, on this file system. */
     public LandUnit(JobSettings settings, Hdfs hdfs, Clock clock) {
