@@ -11,14 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.hadoop.fs.Path;
 import org.apache.parquet.example.data.Group;
-import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.ParquetReader;
 import org.apache.parquet.hadoop.ParquetWriter;
 import org.apache.parquet.hadoop.example.ExampleParquetWriter;
-import org.apache.parquet.hadoop.example.GroupReadSupport;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
-import org.apache.parquet.hadoop.metadata.FileMetaData;
-import org.apache.parquet.hadoop.util.HadoopInputFile;
 import org.apache.parquet.hadoop.util.HadoopOutputFile;
 
 /** Removes the rows of a closed generation from its parts. Done again, it does nothing new. */
@@ -64,20 +60,13 @@ public final class EraseRows {
     }
 
     private void writeAnew(String part, FileRef without, FooterRows others) throws IOException {
-        Path source = hdfs.path(part);
-        FileMetaData footer;
-        try (ParquetFileReader reader =
-                ParquetFileReader.open(HadoopInputFile.fromPath(source, hdfs.configuration()))) {
-            footer = reader.getFileMetaData();
-        }
+        PartFooter footer = PartFooter.read(hdfs, part);
         Path temporary = hdfs.temporary(part);
-        try (ParquetReader<Group> reader = ParquetReader.builder(new GroupReadSupport(), source)
-                        .withConf(hdfs.configuration())
-                        .build();
+        try (ParquetReader<Group> reader = ReadValues.rows(hdfs, part).build();
                 ParquetWriter<Group> writer = ExampleParquetWriter.builder(
                                 HadoopOutputFile.fromPath(temporary, hdfs.configuration()))
                         .withConf(hdfs.configuration())
-                        .withType(footer.getSchema())
+                        .withType(footer.schema())
                         .withCompressionCodec(CompressionCodecName.SNAPPY)
                         .withCodecFactory(new SnappyPageCompressor.Factory())
                         .withExtraMetaData(others.metadata())

@@ -14,7 +14,6 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.apache.parquet.example.data.Group;
 import org.apache.parquet.hadoop.ParquetReader;
-import org.apache.parquet.hadoop.example.GroupReadSupport;
 
 /** Reads the rejected rows of a sealed file. Of each, only the first fault is kept with its value. */
 public final class ReadRejects {
@@ -24,9 +23,7 @@ public final class ReadRejects {
     public static NavigableMap<Long, RejectedRow> of(Hdfs hdfs, LedgerEntry entry) throws IOException {
         NavigableMap<Long, RejectedRow> rejected = new TreeMap<>();
         for (Part part : entry.parts(Part.Kind.QUARANTINE)) {
-            try (ParquetReader<Group> rows = ParquetReader.builder(new GroupReadSupport(), hdfs.path(part.path()))
-                    .withConf(hdfs.configuration())
-                    .build()) {
+            try (ParquetReader<Group> rows = ReadValues.rows(hdfs, part.path()).build()) {
                 for (Group row = rows.read(); row != null; row = rows.read()) {
                     if (row.getString(PartSchema.FILE_ID, 0).equals(entry.file().fileId())) {
                         rejected.put(row.getLong(PartSchema.ROW, 0), row(row));

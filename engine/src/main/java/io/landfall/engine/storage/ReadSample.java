@@ -18,7 +18,6 @@ import java.util.List;
 import org.apache.parquet.example.data.Group;
 import org.apache.parquet.filter2.compat.FilterCompat;
 import org.apache.parquet.hadoop.ParquetReader;
-import org.apache.parquet.hadoop.example.GroupReadSupport;
 import org.apache.parquet.io.api.Binary;
 
 /** Reads the first stored rows of a file. */
@@ -50,10 +49,8 @@ public final class ReadSample {
             if (sample.isFull()) {
                 break;
             }
-            try (ParquetReader<Group> rows = ParquetReader.builder(new GroupReadSupport(), hdfs.path(part.path()))
-                    .withConf(hdfs.configuration())
-                    .withFilter(rowsOf(file))
-                    .build()) {
+            try (ParquetReader<Group> rows =
+                    ReadValues.rows(hdfs, part.path()).withFilter(rowsOf(file)).build()) {
                 Group row = rows.read();
                 while (row != null && !sample.isFull()) {
                     sample.add(row);

@@ -32,12 +32,15 @@ public final class ReadValues {
         void take(long row, String column, Optional<Object> value);
     }
 
+    /** Begins a reader of a part's rows. */
+    static ParquetReader.Builder<Group> rows(Hdfs hdfs, String part) {
+        return ParquetReader.builder(new GroupReadSupport(), hdfs.path(part)).withConf(hdfs.configuration());
+    }
+
     /** Passes all values of some parts on. */
     public static void each(Hdfs hdfs, List<Part> parts, Taker taker) throws IOException {
         for (Part part : parts) {
-            try (ParquetReader<Group> rows = ParquetReader.builder(new GroupReadSupport(), hdfs.path(part.path()))
-                    .withConf(hdfs.configuration())
-                    .build()) {
+            try (ParquetReader<Group> rows = rows(hdfs, part.path()).build()) {
                 for (Group row = rows.read(); row != null; row = rows.read()) {
                     long number = row.getLong(PartSchema.ROW, 0);
                     for (Type field : row.getType().getFields()) {
@@ -55,9 +58,7 @@ public final class ReadValues {
     /** The rows of a small further table, with the values by column. Integers stay integers; Landfall's own columns are left out. */
     public static List<Map<String, Optional<Object>>> table(Hdfs hdfs, Part part) throws IOException {
         List<Map<String, Optional<Object>>> table = new ArrayList<>();
-        try (ParquetReader<Group> rows = ParquetReader.builder(new GroupReadSupport(), hdfs.path(part.path()))
-                .withConf(hdfs.configuration())
-                .build()) {
+        try (ParquetReader<Group> rows = rows(hdfs, part.path()).build()) {
             for (Group row = rows.read(); row != null; row = rows.read()) {
                 Map<String, Optional<Object>> values = new LinkedHashMap<>();
                 for (Type field : row.getType().getFields()) {
