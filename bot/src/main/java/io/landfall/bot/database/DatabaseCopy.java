@@ -1,5 +1,6 @@
 package io.landfall.bot.database;
 
+import io.landfall.contract.internal.jdbc.Queries;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -10,8 +11,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.postgresql.PGConnection;
@@ -47,16 +46,16 @@ public record DatabaseCopy(String version, Path file) {
     static DatabaseCopy write(Connection connection, Path file) throws SQLException, IOException {
         CopyManager copies = connection.unwrap(PGConnection.class).getCopyAPI();
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
-            for (String copy : texts(connection, TABLES)) {
+            for (String copy : new Queries(connection).texts(TABLES)) {
                 out.write((copy + FROM + "\n").getBytes(StandardCharsets.UTF_8));
                 copies.copyOut(copy + " to stdout", out);
                 out.write((END + "\n").getBytes(StandardCharsets.UTF_8));
             }
-            for (String number : texts(connection, NUMBERS)) {
+            for (String number : new Queries(connection).texts(NUMBERS)) {
                 out.write((number + "\n").getBytes(StandardCharsets.UTF_8));
             }
         }
-        return new DatabaseCopy(texts(connection, VERSION).get(0), file);
+        return new DatabaseCopy(new Queries(connection).texts(VERSION).get(0), file);
     }
 
     /** Adds the rows to empty tables. */
@@ -90,16 +89,5 @@ public record DatabaseCopy(String version, Path file) {
                 table.cancelCopy();
             }
         }
-    }
-
-    private static List<String> texts(Connection connection, String sql) throws SQLException {
-        List<String> texts = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                var rows = statement.executeQuery(sql)) {
-            while (rows.next()) {
-                texts.add(rows.getString(1));
-            }
-        }
-        return texts;
     }
 }

@@ -1,10 +1,10 @@
 package io.landfall.cli.table;
 
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.text.FormulaEscape;
 import io.landfall.publish.table.RowsWorkbook;
 import io.landfall.publish.table.RowsWorkbook.Heading;
 import io.landfall.publish.targets.LocalParts;
-import io.landfall.publish.targets.Queries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

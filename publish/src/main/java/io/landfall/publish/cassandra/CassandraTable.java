@@ -1,13 +1,13 @@
 package io.landfall.publish.cassandra;
 
-import static io.landfall.publish.targets.Queries.quoted;
+import static io.landfall.contract.internal.jdbc.Queries.quoted;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.metadata.schema.ColumnMetadata;
 import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
 import io.landfall.contract.dataset.PublishRules.KeyTable;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.message.Message;
-import io.landfall.publish.targets.Queries;
 import io.landfall.publish.targets.StoredText;
 import io.landfall.publish.targets.UnpublishableException;
 import java.util.LinkedHashMap;

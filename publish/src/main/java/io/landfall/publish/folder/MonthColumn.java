@@ -1,9 +1,9 @@
 package io.landfall.publish.folder;
 
 import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
-import io.landfall.publish.targets.Queries;
 import io.landfall.publish.targets.Target;
 import java.io.IOException;
 import java.sql.SQLException;

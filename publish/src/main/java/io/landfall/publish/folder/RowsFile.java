@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.PublishRules.Kept;
 import io.landfall.contract.dataset.PublishRules.Kind;
 import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
@@ -14,7 +15,6 @@ import io.landfall.publish.table.RowsWorkbook;
 import io.landfall.publish.table.RowsWorkbook.Heading;
 import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
-import io.landfall.publish.targets.Queries;
 import io.landfall.publish.targets.Target;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -184,11 +184,7 @@ final class RowsFile {
 
     /** How many good rows there are. */
     long count() throws IOException, SQLException {
-        try (PreparedStatement select = parts.duckdb().prepareStatement("SELECT count(*) FROM " + good);
-                ResultSet row = select.executeQuery()) {
-            row.next();
-            return row.getLong(1);
-        }
+        return new Queries(parts.duckdb()).number("SELECT count(*) FROM " + good);
     }
 
     /** Writes a file on this machine, as the rules of its dataset ask. */

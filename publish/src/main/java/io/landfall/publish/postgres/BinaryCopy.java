@@ -1,14 +1,13 @@
 package io.landfall.publish.postgres;
 
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.message.Message;
-import io.landfall.publish.targets.Queries;
 import io.landfall.publish.targets.StoredText;
 import io.landfall.publish.targets.UnpublishableException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
@@ -76,11 +75,7 @@ final class BinaryCopy {
     }
 
     private static long count(Connection duckDb, String rows) throws SQLException {
-        try (PreparedStatement select = duckDb.prepareStatement("SELECT count(*) FROM " + rows);
-                ResultSet count = select.executeQuery()) {
-            count.next();
-            return count.getLong(1);
-        }
+        return new Queries(duckDb).number("SELECT count(*) FROM " + rows);
     }
 
     private long write(DuckDBChunkedResult result, PostgresType[] types) throws SQLException {

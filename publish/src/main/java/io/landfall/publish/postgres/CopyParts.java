@@ -2,6 +2,7 @@ package io.landfall.publish.postgres;
 
 import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.TableWidth;
@@ -9,7 +10,6 @@ import io.landfall.publish.postgres.BinaryCopy.CopiedColumn;
 import io.landfall.publish.postgres.RowTables.Place;
 import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
-import io.landfall.publish.targets.Queries;
 import io.landfall.publish.targets.Target.Dataset;
 import io.landfall.publish.targets.UnpublishableException;
 import java.io.IOException;

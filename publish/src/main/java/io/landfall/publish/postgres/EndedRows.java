@@ -3,7 +3,7 @@ package io.landfall.publish.postgres;
 import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.internal.history.RowSet;
-import io.landfall.publish.targets.Queries;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.publish.targets.Target;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package io.landfall.publish.postgres;
 
-import static io.landfall.publish.targets.Queries.quoted;
+import static io.landfall.contract.internal.jdbc.Queries.quoted;
 
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.publish.postgres.TableColumns.StoredColumn;
-import io.landfall.publish.targets.Queries;
 import io.landfall.publish.targets.StoredText;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -4,6 +4,7 @@ import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.internal.disk.FolderTree;
-import io.landfall.publish.targets.Queries;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.servers.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;

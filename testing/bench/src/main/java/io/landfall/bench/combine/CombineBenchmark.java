@@ -1,5 +1,6 @@
 package io.landfall.bench.combine;
 
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.result.Spread;
 import io.landfall.contract.internal.disk.FolderTree;
@@ -159,12 +160,8 @@ public final class CombineBenchmark implements Callable<Integer> {
                 .entrySet().stream()
                         .map(column -> "\"" + column.getKey() + "\"::" + column.getValue())
                         .collect(Collectors.joining(", "));
-        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
-                Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery("SELECT count(*) || ' ' || sum(hash(parse_filename(_file), "
-                        + columns + ")) FROM read_parquet(" + DuckDbUnion.literal(file.toString()) + ")")) {
-            result.next();
-            return result.getString(1);
+        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) { return new Queries(connection).texts("SELECT count(*) || ' ' || sum(hash(parse_filename(_file), "
+                        + columns + ")) FROM read_parquet(" + DuckDbUnion.literal(file.toString()) + ")").get(0);
         }
     }
 }

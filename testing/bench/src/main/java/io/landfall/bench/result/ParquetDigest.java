@@ -3,11 +3,10 @@ package io.landfall.bench.result;
 import io.landfall.bench.contestant.RuleSql;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.jdbc.Queries;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,31 +35,23 @@ public final class ParquetDigest {
         String columns =
                 contract.columns().stream().map(ParquetDigest::canonical).collect(Collectors.joining(", "));
         String sql = "SELECT count(*), coalesce(sum(hash(" + columns + ")), 0)::VARCHAR FROM " + source(files);
-        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
-                Statement statement = connection.createStatement()) {
-            statement.execute("SET memory_limit='2GB'");
-            try (ResultSet result = statement.executeQuery(sql)) {
-                result.next();
-                return new Rows(result.getLong(1), result.getString(2));
-            }
+        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) {
+            Queries queries = new Queries(connection);
+            queries.update("SET memory_limit='2GB'");
+            return queries.rows(sql, row -> new Rows(row.getLong(1), row.getString(2)))
+                    .get(0);
         }
     }
 
     /** Counts bad rows by {@code <column>:<rule>}. */
     public static Map<String, Long> ofRejects(List<String> files) throws SQLException {
-        Map<String, Long> rejects = new TreeMap<>();
         if (files.isEmpty()) {
-            return rejects;
+            return Map.of();
         }
         String sql = "SELECT \"column\" || ':' || \"rule\", count(*) FROM " + source(files) + " GROUP BY 1";
-        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
-                Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(sql)) {
-            while (result.next()) {
-                rejects.put(result.getString(1), result.getLong(2));
-            }
+        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) {
+            return new TreeMap<>(new Queries(connection).byFirstColumn(sql, row -> row.getLong(2)));
         }
-        return rejects;
     }
 
     private static String source(List<String> files) {

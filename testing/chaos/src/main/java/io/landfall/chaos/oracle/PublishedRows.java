@@ -1,6 +1,7 @@
 package io.landfall.chaos.oracle;
 
 import io.landfall.chaos.files.PlannedFile;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.settings.Setting;
 import io.landfall.local.system.LocalSettings;
 import java.io.IOException;
@@ -8,12 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -76,33 +73,17 @@ public final class PublishedRows implements AutoCloseable {
 
     /** The first column of what a question gives. */
     public List<String> texts(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            List<String> texts = new ArrayList<>();
-            while (rows.next()) {
-                texts.add(rows.getString(1));
-            }
-            return texts;
-        }
+        return new Queries(connection).texts(sql);
     }
 
-    private interface Reader {
-        StoredRow read(ResultSet row) throws SQLException;
-    }
-
-    private List<StoredRow> read(String sql, SealedFile entry, Reader reader) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(
-                sql + " JOIN landfall.files f USING (_file) WHERE f.file_id = ? AND f.dataset = ?")) {
-            select.setString(1, entry.fileId());
-            select.setString(2, entry.dataset());
-            try (ResultSet rows = select.executeQuery()) {
-                List<StoredRow> read = new ArrayList<>();
-                while (rows.next()) {
-                    read.add(reader.read(rows));
-                }
-                return read;
-            }
-        }
+    private List<StoredRow> read(String sql, SealedFile entry, Queries.RowReader<StoredRow> reader)
+            throws SQLException {
+        return new Queries(connection)
+                .rows(
+                        sql + " JOIN landfall.files f USING (_file) WHERE f.file_id = ? AND f.dataset = ?",
+                        reader,
+                        entry.fileId(),
+                        entry.dataset());
     }
 
     /** These columns of the good rows of a file. */

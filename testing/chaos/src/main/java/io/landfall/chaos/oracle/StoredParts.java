@@ -1,6 +1,7 @@
 package io.landfall.chaos.oracle;
 
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.samples.SampleError;
 import io.landfall.samples.SampleRow;
 import java.io.IOException;
@@ -33,10 +34,6 @@ final class StoredParts implements AutoCloseable {
             statement.execute("SET memory_limit = '512MB'");
             statement.execute("SET temp_directory = '" + quoted(folder) + "'");
         }
-    }
-
-    private interface Reader {
-        StoredRow read(ResultSet row) throws SQLException;
     }
 
     /** These columns of the good rows of these parts that are an entry's, each row as often as it stands there. */
@@ -82,11 +79,11 @@ final class StoredParts implements AutoCloseable {
                 row.getString("raw"));
     }
 
-    private List<StoredRow> read(String select, List<SealedFile.Part> parts, SealedFile entry, Reader reader)
+    private List<StoredRow> read(
+            String select, List<SealedFile.Part> parts, SealedFile entry, Queries.RowReader<StoredRow> reader)
             throws IOException, InterruptedException, SQLException {
-        List<StoredRow> rows = new ArrayList<>();
         if (parts.isEmpty()) {
-            return rows;
+            return new ArrayList<>();
         }
         List<Path> copies = new ArrayList<>();
         for (SealedFile.Part part : parts) {
@@ -95,12 +92,8 @@ final class StoredParts implements AutoCloseable {
             copies.add(copy);
         }
         String files = copies.stream().map(copy -> "'" + quoted(copy) + "'").collect(Collectors.joining(", "));
-        try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(select + "read_parquet([" + files + "])" + rowsOf(entry))) {
-            while (result.next()) {
-                rows.add(reader.read(result));
-            }
-        }
+        List<StoredRow> rows =
+                new Queries(connection).rows(select + "read_parquet([" + files + "])" + rowsOf(entry), reader);
         for (Path copy : copies) {
             Files.delete(copy);
         }

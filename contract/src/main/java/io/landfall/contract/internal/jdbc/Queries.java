@@ -1,4 +1,4 @@
-package io.landfall.publish.targets;
+package io.landfall.contract.internal.jdbc;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -10,12 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs statements with parameters, and reads small results. */
-public final class Queries {
-    private final Connection connection;
-
-    public Queries(Connection connection) {
-        this.connection = connection;
-    }
+public record Queries(Connection connection) {
 
     /** Reads the current row of a result. */
     public interface RowReader<T> {
@@ -61,6 +56,11 @@ public final class Queries {
     /** The first column of a result. */
     public List<Integer> numbers(String sql, Object... values) throws SQLException {
         return rows(sql, row -> row.getInt(1), values);
+    }
+
+    /** The first value of a result that always has a row. */
+    public long number(String sql, Object... values) throws SQLException {
+        return rows(sql, row -> row.getLong(1), values).get(0);
     }
 
     public <T> List<T> rows(String sql, RowReader<T> reader, Object... values) throws SQLException {
