@@ -1,6 +1,7 @@
 package io.landfall.deployer;
 
 import io.landfall.contract.event.DeploymentVerb;
+import io.landfall.contract.internal.runtime.Polling;
 import io.landfall.contract.message.Message;
 import io.landfall.deployer.flink.FlinkRefusalException;
 import io.landfall.deployer.flink.FlinkRest;
@@ -69,13 +70,6 @@ final class PreconditionChecks {
     private boolean checkpointed(String job, String commandId) throws IOException, InterruptedException {
         int before = flink.checkpoints(job);
         flink.triggerCheckpoint(job, RequestIds.of(commandId, "check"));
-        long deadline = System.nanoTime() + CHECKPOINT.toNanos();
-        while (System.nanoTime() < deadline) {
-            if (flink.checkpoints(job) > before) {
-                return true;
-            }
-            Thread.sleep(100);
-        }
-        return false;
+        return Polling.until(CHECKPOINT, Duration.ofMillis(100), () -> flink.checkpoints(job) > before);
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.deployer.flink;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.internal.runtime.Polling;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -180,15 +181,12 @@ public final class JobControl {
 
     /** Another job may have been started meanwhile, which goes on. */
     private void cancel(String id) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TO_CANCEL.toNanos();
+
         if (!hasEnded(id)) {
             flink.cancel(id);
         }
-        while (!hasEnded(id)) {
-            if (System.nanoTime() > deadline) {
-                throw new IOException("the job can't be cancelled");
-            }
-            Thread.sleep(100);
+        if (!Polling.until(TO_CANCEL, Duration.ofMillis(100), () -> hasEnded(id))) {
+            throw new IOException("the job can't be cancelled");
         }
     }
 

@@ -2,6 +2,7 @@ package io.landfall.local.mount;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.internal.runtime.Polling;
 import io.landfall.contract.json.Json;
 import io.landfall.local.mount.CachedFile.State;
 import java.io.IOException;
@@ -97,10 +98,7 @@ public record PendingUploads(Path cache) {
 
     /** Waits until there are none, or the time is over. Returns how many are left. */
     public int await(Duration timeout) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!list().isEmpty() && System.nanoTime() < deadline) {
-            Thread.sleep(200);
-        }
+        Polling.until(timeout, Duration.ofMillis(200), () -> list().isEmpty());
         return list().size();
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.local.process;
 
+import io.landfall.contract.internal.runtime.Polling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -125,14 +126,7 @@ public record RunningProcess(String name, long pid, long startMark, Path log, lo
     }
 
     private static boolean waitWhile(BooleanSupplier condition, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                return false;
-            }
-            Thread.sleep(20);
-        }
-        return true;
+        return Polling.until(timeout, Duration.ofMillis(20), () -> !condition.getAsBoolean());
     }
 
     /** The processes that it has started, and theirs. They can't be found any more once it has ended. */

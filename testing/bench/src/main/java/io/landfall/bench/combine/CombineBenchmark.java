@@ -1,9 +1,10 @@
 package io.landfall.bench.combine;
 
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.bench.measure.DiskCache;
+import io.landfall.bench.measure.Stopwatch;
 import io.landfall.bench.result.Spread;
 import io.landfall.contract.internal.disk.FolderTree;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.process.CommandLock;
@@ -12,14 +13,11 @@ import io.landfall.local.system.LocalSettings;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -141,17 +139,7 @@ public final class CombineBenchmark implements Callable<Integer> {
     private static double seconds(List<String> command, Path result) throws IOException, InterruptedException {
         Files.deleteIfExists(result);
         DiskCache.flush();
-        long begin = System.nanoTime();
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try {
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (process.waitFor() != 0) {
-                throw Refusal.broken(String.join(" ", command) + " failed:\n" + output);
-            }
-            return (System.nanoTime() - begin) / 1e9;
-        } finally {
-            process.destroy();
-        }
+        return Stopwatch.ofCommand(command);
     }
 
     /** Depends on every value and on the name of each row's file, but not on the order of rows and columns. */
@@ -160,8 +148,11 @@ public final class CombineBenchmark implements Callable<Integer> {
                 .entrySet().stream()
                         .map(column -> "\"" + column.getKey() + "\"::" + column.getValue())
                         .collect(Collectors.joining(", "));
-        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) { return new Queries(connection).texts("SELECT count(*) || ' ' || sum(hash(parse_filename(_file), "
-                        + columns + ")) FROM read_parquet(" + DuckDbUnion.literal(file.toString()) + ")").get(0);
+        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:")) {
+            return new Queries(connection)
+                    .texts("SELECT count(*) || ' ' || sum(hash(parse_filename(_file), " + columns
+                            + ")) FROM read_parquet(" + DuckDbUnion.literal(file.toString()) + ")")
+                    .get(0);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.bench.publish;
 import io.landfall.bench.data.BenchCase;
 import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.Generator;
+import io.landfall.bench.measure.Stopwatch;
 import io.landfall.bench.result.Spread;
 import io.landfall.bench.system.LandfallContestant;
 import io.landfall.bench.system.MeasuredSystem;
@@ -14,14 +15,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -35,8 +34,6 @@ import picocli.CommandLine.Option;
             "Ctrl-C ends all processes."
         })
 public final class PublishCommand implements Callable<Integer> {
-    private static final long GLANCE_MILLIS = 20;
-    private static final long PATIENCE_SECONDS = 900;
 
     private final Home home;
     private final Terminal terminal;
@@ -96,7 +93,8 @@ public final class PublishCommand implements Callable<Integer> {
                 double before = landfall.secondsOfPublishing();
                 double seal = landfall.landedToSealed(data).seconds();
                 double meanwhile = landfall.secondsOfPublishing() - before;
-                double rows = seconds(() -> awaitRows(postgres));
+                double rows = Stopwatch.untilPublished(
+                        postgres, "SELECT count(*) FROM landfall.files WHERE status = 'sealed'", 1);
                 double copy = copy(postgres, dataset, csv);
                 if (run > 0) { // the first one warms up
                     alone.add(without);
@@ -125,44 +123,15 @@ public final class PublishCommand implements Callable<Integer> {
                 "COPY of the same rows from a file     " + Spread.of(copied).seconds());
     }
 
-    private interface Work {
-        void run() throws SQLException, InterruptedException, IOException;
-    }
-
-    private static double seconds(Work work) throws SQLException, InterruptedException, IOException {
-        long begin = System.nanoTime();
-        work.run();
-        return (System.nanoTime() - begin) / 1e9;
-    }
-
-    private static void awaitRows(Connection postgres) throws SQLException, InterruptedException, IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        try (Statement statement = postgres.createStatement()) {
-            while (true) {
-                try (ResultSet files =
-                        statement.executeQuery("SELECT count(*) FROM landfall.files WHERE status = 'sealed'")) {
-                    files.next();
-                    if (files.getInt(1) > 0) {
-                        return;
-                    }
-                }
-                if (System.nanoTime() > deadline) {
-                    throw new IOException("after " + PATIENCE_SECONDS + " s the rows are not in PostgreSQL");
-                }
-                TimeUnit.MILLISECONDS.sleep(GLANCE_MILLIS);
-            }
-        }
-    }
-
     /** Copies the same rows from a file into a table like theirs, and empties both. */
-    private static double copy(Connection postgres, String dataset, Path csv)
-            throws SQLException, InterruptedException, IOException {
+    private static double copy(Connection postgres, String dataset, Path csv) throws SQLException, IOException {
         String table = "landfall." + dataset.replace('-', '_');
         try (Statement statement = postgres.createStatement()) {
             statement.execute("COPY (SELECT * FROM " + table + ") TO '" + csv + "' (FORMAT csv)");
             statement.execute("CREATE TABLE landfall.copied (LIKE " + table + ")");
             statement.execute("CHECKPOINT");
-            double seconds = seconds(() -> statement.execute("COPY landfall.copied FROM '" + csv + "' (FORMAT csv)"));
+            double seconds =
+                    Stopwatch.seconds(() -> statement.execute("COPY landfall.copied FROM '" + csv + "' (FORMAT csv)"));
             statement.execute("DROP TABLE landfall.copied");
             statement.execute("TRUNCATE " + table + ", landfall.files, landfall.rejects");
             statement.execute("CHECKPOINT");

@@ -1,14 +1,11 @@
 package io.landfall.bench.result;
 
-import java.io.BufferedReader;
+import io.landfall.local.process.Program;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The machine and the versions that were measured.
@@ -53,15 +50,9 @@ public record Machine(
 
     private static String commit(Path home) {
         try {
-            Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--abbrev=10")
-                    .directory(home.toFile())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            try (BufferedReader lines =
-                    new BufferedReader(new InputStreamReader(git.getInputStream(), StandardCharsets.UTF_8))) {
-                String line = lines.readLine();
-                return git.waitFor(10, TimeUnit.SECONDS) && line != null ? line : "unknown";
-            }
+            return new Program(Path.of("git"))
+                    .run("-C", home.toString(), "describe", "--always", "--dirty", "--abbrev=10")
+                    .get(0);
         } catch (IOException e) {
             return "unknown";
         } catch (InterruptedException e) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.data.BenchCase;
 import io.landfall.bench.data.Generator;
+import io.landfall.bench.measure.Stopwatch;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ReadingRules;
@@ -46,7 +47,13 @@ final class DraftedDatasets {
         Path file = folder.resolve(id + ContractReader.SUFFIX);
         String draft = drafts.get(benchCase);
         if (draft == null) {
-            DraftTimer.seconds(options.home(), Generator.sample(benchCase, folder), "--yes", "--out", file.toString());
+            Stopwatch.ofCommand(List.of(
+                    options.home().resolve("landfall").toString(),
+                    "draft",
+                    Generator.sample(benchCase, folder).toString(),
+                    "--yes",
+                    "--out",
+                    file.toString()));
             draft = Files.readString(file);
             drafts.put(benchCase, draft);
         }

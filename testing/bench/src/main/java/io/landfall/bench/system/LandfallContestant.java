@@ -1,5 +1,7 @@
 package io.landfall.bench.system;
 
+import io.landfall.bench.measure.Stopwatch;
+import io.landfall.local.process.Program;
 import io.landfall.bench.contestant.Contestant;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.Outcome;
@@ -134,8 +136,7 @@ public final class LandfallContestant implements Contestant {
             further.put("hdfsCpuSeconds", released.hdfsCpu());
             further.put("kafkaCpuSeconds", released.kafkaCpu());
             if (data.isWorkbook()) {
-                further.put(
-                        "draftSeconds", DraftTimer.seconds(home, data.files().get(0)));
+                String script = home.resolve("landfall").toString(); String workbook = data.files().get(0).toString(); further.put("draftSeconds", Stopwatch.ofCommand(List.of(script, "draft", workbook)));
             }
             return new Outcome(
                     released.seconds(),
@@ -459,14 +460,7 @@ public final class LandfallContestant implements Contestant {
     public void pause(String process, boolean pause) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("kill", pause ? "-STOP" : "-CONT"));
         system.pids(process).forEach(pid -> command.add(Long.toString(pid)));
-        int code = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start()
-                .waitFor();
-        if (code != 0) {
-            throw new IOException(String.join(" ", command) + " ended with " + code);
-        }
+        Program.run(command, System.getenv(), PATIENCE);
     }
 
     /** Processor time that PostgreSQL and the publisher have used until now. */

@@ -1,5 +1,6 @@
 package io.landfall.bench.topic;
 
+import io.landfall.bench.measure.Stopwatch;
 import io.landfall.bench.result.Spread;
 import io.landfall.bench.system.LandfallContestant;
 import io.landfall.bench.system.MeasuredSystem;
@@ -8,17 +9,13 @@ import io.landfall.deployer.kafka.Topics;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.system.Home;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import picocli.CommandLine.Command;
@@ -35,8 +32,6 @@ import picocli.CommandLine.Option;
         })
 public final class TopicCommand implements Callable<Integer> {
     private static final String TOPIC = "readings";
-    private static final long GLANCE_MILLIS = 20;
-    private static final long PATIENCE_SECONDS = 900;
     private static final String CONTRACT = """
             apiVersion: v3.1.0
             kind: DataContract
@@ -114,10 +109,12 @@ public final class TopicCommand implements Callable<Integer> {
                 sent += messages;
                 long from = sent - messages;
                 long to = sent;
-                double other = seconds(() -> new PlainConsumer(postgres, "copied").copy(broker, TOPIC, from, to));
+                double other =
+                        Stopwatch.seconds(() -> new PlainConsumer(postgres, "copied").copy(broker, TOPIC, from, to));
                 statement.execute("TRUNCATE copied");
                 landfall.pause("collect", false);
-                double own = seconds(() -> await(statement, to));
+                double own =
+                        Stopwatch.untilPublished(postgres, "SELECT coalesce(sum(rows), 0) FROM landfall.files", to);
                 if (run > 0) {
                     ours.add(own);
                     plain.add(other);
@@ -144,32 +141,6 @@ public final class TopicCommand implements Callable<Integer> {
                             }
                         });
             }
-        }
-    }
-
-    private interface Work {
-        void run() throws SQLException, InterruptedException, IOException;
-    }
-
-    private static double seconds(Work work) throws SQLException, InterruptedException, IOException {
-        long begin = System.nanoTime();
-        work.run();
-        return (System.nanoTime() - begin) / 1e9;
-    }
-
-    private static void await(Statement statement, long rows) throws SQLException, InterruptedException, IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (true) {
-            try (ResultSet there = statement.executeQuery("SELECT coalesce(sum(rows), 0) FROM landfall.files")) {
-                there.next();
-                if (there.getLong(1) >= rows) {
-                    return;
-                }
-            }
-            if (System.nanoTime() > deadline) {
-                throw new IOException("after " + PATIENCE_SECONDS + " s the rows are not in PostgreSQL");
-            }
-            TimeUnit.MILLISECONDS.sleep(GLANCE_MILLIS);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.chaos.system.ChaosSystem;
 import io.landfall.chat.ChatServer;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
+import io.landfall.contract.internal.runtime.Polling;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.kafka.EventReader;
 import io.landfall.local.system.LocalSettings;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /** Commands that a person gives in a chat while Telegram behaves badly. Each must reach Kafka once. */
 public final class CommandsLoad implements Load {
@@ -80,12 +80,8 @@ public final class CommandsLoad implements Load {
     }
 
     private void awaitReady() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (!system.supervisor().isReady(BOT)) {
-            if (System.nanoTime() > deadline) {
-                throw new IOException("the bot is not back after " + patience.toSeconds() + " s");
-            }
-            TimeUnit.NANOSECONDS.sleep(GLANCE.toNanos());
+        if (!Polling.until(patience, GLANCE, () -> system.supervisor().isReady(BOT))) {
+            throw new IOException("the bot is not back after " + patience.toSeconds() + " s");
         }
     }
 
