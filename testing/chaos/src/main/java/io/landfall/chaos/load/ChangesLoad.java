@@ -8,7 +8,6 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.Ledger;
-import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -117,7 +116,7 @@ public final class ChangesLoad implements Load {
 
     /** Each file changes once at most until the tables are compared. */
     @Override
-    public void feed(int part, int parts) throws IOException, InterruptedException, SQLException {
+    public void feed(int part, int parts) throws IOException, InterruptedException {
         if (readers.isEmpty()) {
             readers.put(
                     "PostgreSQL",
@@ -134,7 +133,7 @@ public final class ChangesLoad implements Load {
         }
     }
 
-    private void change() throws IOException, InterruptedException, SQLException {
+    private void change() throws IOException, InterruptedException {
         Change change = Change.values()[random.nextInt(Change.values().length)];
         boolean needsFile = change != Change.ARRIVED && change != Change.FAILED;
         if (needsFile && unchanged.isEmpty()) {
@@ -169,7 +168,7 @@ public final class ChangesLoad implements Load {
         }
     }
 
-    private void compare() throws InterruptedException, SQLException {
+    private void compare() throws IOException, InterruptedException {
         difference = await();
         generations.clear();
         settled = Map.copyOf(current);
@@ -185,7 +184,7 @@ public final class ChangesLoad implements Load {
     }
 
     @Override
-    public List<String> wrong() throws InterruptedException, SQLException {
+    public List<String> wrong() throws IOException, InterruptedException {
         if (difference.isEmpty()) {
             compare();
         }
@@ -215,25 +214,19 @@ public final class ChangesLoad implements Load {
         readers.values().forEach(ConstantReader::close);
     }
 
-    private int generation(String name) throws InterruptedException, SQLException {
+    private int generation(String name) throws IOException, InterruptedException {
         List<String> found = ask(
                 "SELECT generation FROM landfall.files WHERE dataset = '" + DATASET + "' AND name = '" + name + "'");
         return Integer.parseInt(found.get(0));
     }
 
     /** Asks PostgreSQL, also if it was just killed. */
-    private List<String> ask(String sql) throws InterruptedException, SQLException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (true) {
+    private List<String> ask(String sql) throws IOException, InterruptedException {
+        return new Retry(patience, GLANCE).await("PostgreSQL", () -> {
             try (PublishedRows rows = PublishedRows.of(system.system().settings())) {
-                return rows.texts(sql);
-            } catch (SQLException | IOException e) {
-                if (System.nanoTime() > deadline) {
-                    throw new SQLException("PostgreSQL does not come back", e);
-                }
-                TimeUnit.MILLISECONDS.sleep(GLANCE.toMillis());
+                return Optional.of(rows.texts(sql));
             }
-        }
+        });
     }
 
     /** The rows of a version, in the words of its file. */
@@ -287,27 +280,16 @@ public final class ChangesLoad implements Load {
         arguments.putAll(Map.of("dataset", DATASET, "fileId", FileRef.idOf(DATASET, name)));
         String id = "chaos-" + verb + "-" + ++versions;
         EventData.Command command = new EventData.Command(verb, arguments, "chaos");
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (System.nanoTime() < deadline) {
-            try {
-                Optional<EventData.CommandResult> answer =
-                        system.ask(id, DATASET, command, Duration.ofSeconds(20), () -> {});
-                if (answer.isPresent()) {
-                    if (answer.get().outcome() != EventData.Outcome.DONE) {
-                        throw new IOException(
-                                verb + " " + name + ": " + answer.get().message());
-                    }
-                    return;
-                }
-            } catch (Refusal e) {
-                TimeUnit.MILLISECONDS.sleep(GLANCE.toMillis()); // the broker was killed
-            }
+        Retry retry = new Retry(patience, GLANCE);
+        EventData.CommandResult answer = retry.await(
+                verb + " " + name, () -> system.ask(id, DATASET, command, Duration.ofSeconds(20), () -> {}));
+        if (answer.outcome() != EventData.Outcome.DONE) {
+            throw new IOException(verb + " " + name + ": " + answer.message());
         }
-        throw new IOException(verb + " " + name + " was not carried out within " + patience.toSeconds() + " s");
     }
 
     /** Waits until PostgreSQL has the rows that count; returns what is different if it never has. */
-    private String await() throws InterruptedException, SQLException {
+    private String await() throws IOException, InterruptedException {
         List<String> expected = new ArrayList<>();
         current.forEach((name, version) -> values(version).forEach(row -> expected.add(name + "," + row)));
         Collections.sort(expected);

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 
 /** A person who opens one web page after the other. After a fault each page must come back by itself. */
 public final class PagesLoad implements Load {
@@ -27,26 +27,16 @@ public final class PagesLoad implements Load {
     @Override
     public void feed(int part, int parts) throws IOException, InterruptedException {
         URI page = address.resolve(PAGES.get(part % PAGES.size()));
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (true) {
-            try {
-                open(page);
-                return;
-            } catch (IOException e) {
-                if (System.nanoTime() > deadline) {
-                    throw new IOException(page + " is not back after " + patience.toSeconds() + " s: " + e, e);
-                }
-                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY.toMillis());
-            }
-        }
+        new Retry(patience, RETRY_DELAY).await(page.toString(), () -> Optional.of(open(page)));
+        opened++;
     }
 
-    private void open(URI page) throws IOException, InterruptedException {
+    private JsonHttpClient.Answer open(URI page) throws IOException, InterruptedException {
         JsonHttpClient.Answer answer = http.get(page);
         if (!answer.isOk()) {
             throw new IOException("status " + answer.status());
         }
-        opened++;
+        return answer;
     }
 
     /** Nothing is pending: {@link #feed} has waited for each page. */

@@ -9,7 +9,6 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.json.Json;
-import io.landfall.deployer.terminal.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.KafkaException;
 
 /**
  * Exports that overlap by key, renames, names that are used again, and undos, in the background of a run. After each step PostgreSQL
@@ -58,7 +56,7 @@ public final class SeriesLoad {
 
     private final ChaosSystem system;
     private final KeptConnection database;
-    private final Duration timeout;
+    private final Retry retry;
     private final Random random;
     private final List<Export> exports = new ArrayList<>();
     private final Deque<String> freeNames = new ArrayDeque<>();
@@ -74,7 +72,7 @@ public final class SeriesLoad {
     public SeriesLoad(ChaosSystem system, long seed, Duration timeout) throws IOException {
         this.system = system;
         this.database = new KeptConnection(system.system().settings());
-        this.timeout = timeout;
+        this.retry = new Retry(timeout, POLL);
         this.random = new Random(seed);
         system.contract(DATASET, CONTRACT);
     }
@@ -105,7 +103,7 @@ public final class SeriesLoad {
 
     /** Reads them again, since the rows of a step that took too long may have come since. */
     private void checkRows(Findings findings) throws IOException, InterruptedException {
-        List<String> surplus = new ArrayList<>(await("PostgreSQL", () -> Optional.of(published())));
+        List<String> surplus = new ArrayList<>(retry.await("PostgreSQL", () -> Optional.of(published())));
         for (String row : expected()) {
             if (!surplus.remove(row)) {
                 findings.lost(DATASET + " lacks " + row);
@@ -145,7 +143,7 @@ public final class SeriesLoad {
         awaitTable();
         exports.set(
                 exports.size() - 1,
-                new Export(name, keys, value, await("the change of " + name, () -> lastArrival(before))));
+                new Export(name, keys, value, retry.await("the change of " + name, () -> lastArrival(before))));
     }
 
     private void rename() throws IOException, InterruptedException {
@@ -166,7 +164,7 @@ public final class SeriesLoad {
         EventData.Command command = new EventData.Command(
                 "undo", Map.of("dataset", DATASET, "change", Long.toString(export.change())), "chaos");
         EventData.CommandResult result =
-                await("the reply to " + id, () -> system.ask(id, DATASET, command, REPLY_TIMEOUT, () -> {}));
+                retry.await("the reply to " + id, () -> system.ask(id, DATASET, command, REPLY_TIMEOUT, () -> {}));
         if (result.outcome() != EventData.Outcome.DONE) {
             throw new IOException("the undo of " + export.name() + ": " + result.message());
         }
@@ -196,34 +194,12 @@ public final class SeriesLoad {
     }
 
     private void awaitTable() throws IOException, InterruptedException {
-        await("the rows in PostgreSQL", () -> Optional.of(published()).filter(expected()::equals));
+        retry.await("the rows in PostgreSQL", () -> Optional.of(published()).filter(expected()::equals));
     }
 
     private List<String> published() throws IOException, SQLException {
         String query =
                 "SELECT concat_ws(' ', item, value, name) FROM landfall.exports JOIN landfall.files USING (_file)";
         return database.ask(rows -> rows.texts(query)).stream().sorted().toList();
-    }
-
-    private interface Attempt<T> {
-        Optional<T> make() throws IOException, InterruptedException, SQLException;
-    }
-
-    private <T> T await(String what, Attempt<T> attempt) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        String failure = "";
-        while (System.nanoTime() < deadline) {
-            try {
-                Optional<T> result = attempt.make();
-                if (result.isPresent()) {
-                    return result.get();
-                }
-                failure = "";
-            } catch (IOException | SQLException | Refusal | KafkaException e) {
-                failure = ": " + e; // its process was killed
-            }
-            Thread.sleep(POLL.toMillis());
-        }
-        throw new IOException("waited " + timeout.toSeconds() + " s for " + what + failure);
     }
 }

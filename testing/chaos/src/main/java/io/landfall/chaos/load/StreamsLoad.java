@@ -3,6 +3,7 @@ package io.landfall.chaos.load;
 import io.landfall.chaos.oracle.PublishedRows;
 import io.landfall.chaos.oracle.WindowResults;
 import io.landfall.chaos.system.ChaosSystem;
+import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -24,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -200,19 +202,9 @@ public final class StreamsLoad implements Load {
         FetchOrder order = new FetchOrder(
                 FIRST.plusMonths(ordered), FIRST.plusMonths(until).minusDays(1), "chaos", Instant.now());
         String path = Layout.fetchOrders("weather") + "/" + FileRef.idOf("weather", "order-" + until) + ".json";
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (true) {
-            try {
-                system.system().webHdfs().writeNew(path, Json.bytes(order));
-                ordered = until;
-                return;
-            } catch (IOException e) {
-                if (System.nanoTime() > deadline) {
-                    throw e;
-                }
-                TimeUnit.MILLISECONDS.sleep(GLANCE.toMillis());
-            }
-        }
+        WebHdfs hdfs = system.system().webHdfs();
+        new Retry(patience, GLANCE).await("HDFS", () -> Optional.of(hdfs.writeNew(path, Json.bytes(order))));
+        ordered = until;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callback has what went wrong

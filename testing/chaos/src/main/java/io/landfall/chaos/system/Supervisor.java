@@ -105,7 +105,7 @@ public final class Supervisor {
 
         KeepUp(String processName) {
             this.name = processName;
-            this.spec = spec(processName);
+            this.spec = system.process(processName);
             this.pid = readyPids.getOrDefault(processName, -1L);
         }
 
@@ -113,7 +113,7 @@ public final class Supervisor {
             Optional<RunningProcess> running = system.table().find(name);
             if (running.isEmpty()) {
                 noteEnd();
-                spec = spec(name);
+                spec = system.process(name);
                 spec.preparation().prepare();
                 pid = system.table().start(spec).pid();
             } else if (!isReady(name) && answers(spec, running.get())) {
@@ -138,13 +138,6 @@ public final class Supervisor {
         } catch (IOException e) {
             return false; // not yet
         }
-    }
-
-    private ProcessSpec spec(String name) {
-        return system.everyProcess().stream()
-                .filter(spec -> spec.name().equals(name))
-                .findFirst()
-                .orElseThrow();
     }
 
     private void keepSubmitted() throws IOException, InterruptedException, StartException {
