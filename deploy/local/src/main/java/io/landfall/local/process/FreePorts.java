@@ -1,11 +1,14 @@
 package io.landfall.local.process;
 
+import io.landfall.contract.settings.Setting;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -20,6 +23,21 @@ public final class FreePorts implements AutoCloseable {
             new AtomicInteger((int) (ProcessHandle.current().pid() * 101 % PORTS));
 
     private final List<ServerSocket> held = new ArrayList<>();
+
+    /** The variables that put every server of a system on a free port. */
+    public static Map<String, String> forSystem() throws IOException {
+        Map<String, String> environment = new TreeMap<>();
+        try (FreePorts ports = new FreePorts()) {
+            for (Setting setting : Setting.values()) {
+                if (setting.kind() == Setting.Kind.PORT) {
+                    environment.put(setting.variable(), Integer.toString(ports.next()));
+                }
+            }
+            environment.put(Setting.HDFS.variable(), "hdfs://127.0.0.1:" + ports.next() + "/landfall");
+            environment.put(Setting.KAFKA.variable(), "127.0.0.1:" + ports.next());
+        }
+        return environment;
+    }
 
     /** The next free port. */
     public int next() throws IOException {

@@ -1,5 +1,7 @@
 package io.landfall.bench.contestant;
 
+import io.landfall.bench.measure.ProcessMeter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,5 +29,13 @@ public record Outcome(
         good = List.copyOf(good);
         bad = List.copyOf(bad);
         further = Map.copyOf(new TreeMap<>(further));
+    }
+
+    /** The outcome of what began at a {@link System#nanoTime} and ends now, with the globs of its good and bad rows. */
+    public static Outcome since(long begin, ProcessMeter meter, Path good, Path bad) {
+        double wall = (System.nanoTime() - begin) / 1e9;
+        ProcessMeter.Cost cost = meter.end();
+        return new Outcome(
+                wall, cost.cpuSeconds(), cost.peakBytes(), List.of(good.toString()), List.of(bad.toString()), Map.of());
     }
 }

@@ -13,8 +13,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -71,15 +69,7 @@ public final class DuckDb implements Contestant {
         } catch (SQLException e) {
             throw new IOException(e);
         }
-        double wall = (System.nanoTime() - begin) / 1e9;
-        ProcessMeter.Cost cost = meter.end();
-        return new Outcome(
-                wall,
-                cost.cpuSeconds(),
-                cost.peakBytes(),
-                List.of(output.resolve("good/**/*.parquet").toString()),
-                List.of(output.resolve("bad/**/*.parquet").toString()),
-                Map.of());
+        return Outcome.since(begin, meter, output.resolve("good/**/*.parquet"), output.resolve("bad/**/*.parquet"));
     }
 
     /** The table that a merge goes into. It is written once, and not measured. */

@@ -39,15 +39,9 @@ final class FreshSystem implements AutoCloseable {
         environment.keySet().removeIf(name -> name.startsWith("LANDFALL_"));
         environment.put(Setting.VAR.variable(), var.toString());
         String known = Files.readString(home.root().resolve(".env.example"));
-        try (FreePorts ports = new FreePorts()) {
-            for (Setting setting : Setting.values()) {
-                if (setting.kind() == Setting.Kind.PORT && known.contains(setting.variable() + "=")) {
-                    environment.put(setting.variable(), Integer.toString(ports.next()));
-                }
-            }
-            environment.put(Setting.HDFS.variable(), "hdfs://127.0.0.1:" + ports.next() + "/landfall");
-            environment.put(Setting.KAFKA.variable(), "127.0.0.1:" + ports.next());
-        }
+        Map<String, String> ports = FreePorts.forSystem();
+        ports.keySet().removeIf(name -> name.contains("PORT") && !known.contains(name + "="));
+        environment.putAll(ports);
     }
 
     /** Sets one more variable for the verbs that follow. */

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -68,15 +67,7 @@ public final class PlainJava implements Contestant {
         } finally {
             pool.shutdownNow();
         }
-        double wall = (System.nanoTime() - begin) / 1e9;
-        ProcessMeter.Cost cost = meter.end();
-        return new Outcome(
-                wall,
-                cost.cpuSeconds(),
-                cost.peakBytes(),
-                List.of(output.resolve("good/*.parquet").toString()),
-                List.of(output.resolve("bad/*.parquet").toString()),
-                Map.of());
+        return Outcome.since(begin, meter, output.resolve("good/*.parquet"), output.resolve("bad/*.parquet"));
     }
 
     private static List<Unit> units(CaseData data) throws IOException {

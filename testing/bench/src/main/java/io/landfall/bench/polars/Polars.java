@@ -86,17 +86,14 @@ public final class Polars implements Contestant {
 
     @Override
     public Outcome run(CaseData data, Path output) throws IOException {
-        String good = output.resolve("good-*.parquet").toString();
-        String bad = output.resolve("bad-*.parquet").toString();
+
         String request = request(data).put("output", output.toString()) + "\n";
         ProcessMeter meter = ProcessMeter.begin(List.of(pid));
         long begin = System.nanoTime();
         requests.write(request);
         requests.flush();
         awaitReply();
-        double wall = (System.nanoTime() - begin) / 1e9;
-        ProcessMeter.Cost cost = meter.end();
-        return new Outcome(wall, cost.cpuSeconds(), cost.peakBytes(), List.of(good), List.of(bad), Map.of());
+        return Outcome.since(begin, meter, output.resolve("good-*.parquet"), output.resolve("bad-*.parquet"));
     }
 
     private static ObjectNode request(CaseData data) throws IOException {

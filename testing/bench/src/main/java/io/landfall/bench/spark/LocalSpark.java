@@ -1,11 +1,6 @@
 package io.landfall.bench.spark;
 
 import io.landfall.bench.contestant.ContestantOptions;
-import io.landfall.bench.contestant.Outcome;
-import io.landfall.bench.measure.ProcessMeter;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import org.apache.spark.sql.SparkSession;
 
 /** A Spark session in this process, warm from the first run on. */
@@ -31,18 +26,5 @@ final class LocalSpark {
                 // Without it, only UTF and Latin-1 are read.
                 .config("spark.sql.legacy.javaCharsets", "true")
                 .getOrCreate();
-    }
-
-    /** The outcome of what began then, with the results in {@code good} and {@code bad}. */
-    static Outcome outcome(long begin, ProcessMeter meter, Path output) {
-        double wall = (System.nanoTime() - begin) / 1e9;
-        ProcessMeter.Cost cost = meter.end();
-        return new Outcome(
-                wall,
-                cost.cpuSeconds(),
-                cost.peakBytes(),
-                List.of(output.resolve("good/*.parquet").toString()),
-                List.of(output.resolve("bad/*.parquet").toString()),
-                Map.of());
     }
 }

@@ -51,7 +51,7 @@ public final class SparkStages implements Contestant {
                 .selectExpr(expressions.typed())
                 .write()
                 .parquet(output.resolve("good").toString());
-        return LocalSpark.outcome(begin, meter, output);
+        return Outcome.since(begin, meter, output.resolve("good/*.parquet"), output.resolve("bad/*.parquet"));
     }
 
     @Override

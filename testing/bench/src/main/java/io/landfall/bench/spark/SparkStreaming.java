@@ -56,7 +56,7 @@ public final class SparkStreaming implements Contestant {
         } catch (StreamingQueryException | TimeoutException e) {
             throw new IOException(e);
         }
-        return LocalSpark.outcome(begin, meter, output);
+        return Outcome.since(begin, meter, output.resolve("good/*.parquet"), output.resolve("bad/*.parquet"));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.landfall.bench.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.contract.hdfs.JsonHttpClient;
+import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.store.ContractFiles;
@@ -17,7 +18,6 @@ import io.landfall.local.system.Launcher;
 import io.landfall.local.system.LocalSettings;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A local system for the benchmark: only what the job needs, on free ports, with its data in one folder. */
@@ -51,8 +50,6 @@ final class BenchSystem {
     /** The NameNode counts calls anew each second; older counts would miss the last ones. */
     private static final Duration METRICS_AGE = Duration.ofMillis(2_500);
 
-    private static final Duration TO_DELETE = Duration.ofSeconds(60);
-
     private final LandfallSystem system;
 
     private BenchSystem(LandfallSystem system) {
@@ -67,7 +64,7 @@ final class BenchSystem {
     /** Starts every process and the job. */
     static BenchSystem up(ContestantOptions options) throws IOException, InterruptedException {
         Path var = var(options.folder());
-        Map<String, String> environment = new TreeMap<>();
+        Map<String, String> environment = FreePorts.forSystem();
         environment.put(Setting.CHECKPOINT_INTERVAL.variable(), "10s");
         environment.put(Setting.PARALLELISM.variable(), Integer.toString(options.threads()));
         environment.put(Setting.SENTINEL.variable(), "none");
@@ -77,15 +74,7 @@ final class BenchSystem {
         if (Files.isDirectory(forms)) {
             environment.put(Setting.REPORTS.variable(), forms.toString());
         }
-        try (FreePorts ports = new FreePorts()) {
-            for (Setting setting : Setting.values()) {
-                if (setting.kind() == Setting.Kind.PORT) {
-                    environment.put(setting.variable(), Integer.toString(ports.next()));
-                }
-            }
-            environment.put(Setting.HDFS.variable(), "hdfs://127.0.0.1:" + ports.next() + "/landfall");
-            environment.put(Setting.KAFKA.variable(), "127.0.0.1:" + ports.next());
-        }
+
         LandfallSystem system = new LandfallSystem(LocalSettings.of(new Home(options.home()), environment));
         system.settings().home().checkBuilt();
         Files.createDirectories(system.settings().path(Setting.INBOX));
@@ -132,6 +121,10 @@ final class BenchSystem {
         return new WebHdfsFiles(system.webHdfs());
     }
 
+    WebHdfs hdfs() {
+        return system.webHdfs();
+    }
+
     Path inbox() {
         return system.settings().path(Setting.INBOX);
     }
@@ -149,14 +142,6 @@ final class BenchSystem {
             system.table().find(name).map(RunningProcess::pid).ifPresent(pids::add);
         }
         return pids;
-    }
-
-    void download(String path, Path copy) throws IOException, InterruptedException {
-        system.webHdfs().download(path, copy);
-    }
-
-    void write(String path, byte[] content) throws IOException, InterruptedException {
-        system.webHdfs().write(path, content);
     }
 
     /** How often the job was started again because something failed. */
@@ -189,14 +174,6 @@ final class BenchSystem {
             }
         }
         return calls;
-    }
-
-    /** Removes a folder on HDFS with everything in it. */
-    void delete(String path) throws IOException, InterruptedException {
-        URI listing = system.webHdfs().address(path);
-        URI address = URI.create(listing.toString().replace("op=LISTSTATUS", "op=DELETE") + "&recursive=true&user.name="
-                + System.getProperty("user.name"));
-        new JsonHttpClient().send(HttpRequest.newBuilder(address).DELETE(), TO_DELETE);
     }
 
     /** Ends what an earlier benchmark left in the folder of its system, such as one that was killed. */

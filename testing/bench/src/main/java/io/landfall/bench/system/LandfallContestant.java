@@ -1,7 +1,5 @@
 package io.landfall.bench.system;
 
-import io.landfall.bench.measure.Stopwatch;
-import io.landfall.local.process.Program;
 import io.landfall.bench.contestant.Contestant;
 import io.landfall.bench.contestant.ContestantOptions;
 import io.landfall.bench.contestant.Outcome;
@@ -10,6 +8,7 @@ import io.landfall.bench.data.CaseData;
 import io.landfall.bench.data.ZipComment;
 import io.landfall.bench.measure.DiskCache;
 import io.landfall.bench.measure.ProcessMeter;
+import io.landfall.bench.measure.Stopwatch;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.event.EventData.FileSealed;
 import io.landfall.contract.form.saved.FormArchive;
@@ -20,6 +19,7 @@ import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.local.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,7 +136,9 @@ public final class LandfallContestant implements Contestant {
             further.put("hdfsCpuSeconds", released.hdfsCpu());
             further.put("kafkaCpuSeconds", released.kafkaCpu());
             if (data.isWorkbook()) {
-                String script = home.resolve("landfall").toString(); String workbook = data.files().get(0).toString(); further.put("draftSeconds", Stopwatch.ofCommand(List.of(script, "draft", workbook)));
+                String script = home.resolve("landfall").toString();
+                String workbook = data.files().get(0).toString();
+                further.put("draftSeconds", Stopwatch.ofCommand(List.of(script, "draft", workbook)));
             }
             return new Outcome(
                     released.seconds(),
@@ -358,7 +360,7 @@ public final class LandfallContestant implements Contestant {
             for (String part : parts) {
                 Path copy = target.resolve(part.replace('/', '_'));
                 Callable<Void> download = () -> {
-                    system.download(part, copy);
+                    system.hdfs().download(part, copy);
                     return null;
                 };
                 copies.add(threads.submit(download));
@@ -387,7 +389,7 @@ public final class LandfallContestant implements Contestant {
     public void cleanUp(String dataset) throws IOException, InterruptedException {
         FolderTree.remove(system.inbox().resolve(dataset));
         for (String place : List.of("raw/", "curated/", "quarantine/", "control/compared/")) {
-            system.delete(place + dataset);
+            system.hdfs().delete(place + dataset);
         }
     }
 
@@ -415,7 +417,7 @@ public final class LandfallContestant implements Contestant {
     /** Makes a Word file with marks the report of a dataset, as an upload on the page does. */
     public void uploadForm(String dataset, byte[] document) throws IOException, InterruptedException {
         String id = FileRef.idOf(dataset, "marked");
-        system.write(FormStore.uploadPath(id), new FormArchive(Map.of("template.docx", document)).zip());
+        system.hdfs().write(FormStore.uploadPath(id), new FormArchive(Map.of("template.docx", document)).zip());
         commands.awaitDone(commands.send("form", dataset, Map.of("dataset", dataset, "form", "marked", "upload", id)));
     }
 
@@ -427,7 +429,7 @@ public final class LandfallContestant implements Contestant {
                 commands.send("try", dataset, Map.of("dataset", dataset, "changes", changes, "preview", subject));
         commands.awaitDone(command);
         Path copy = folder.resolve(command + ".json");
-        system.download(FormulaPreview.path(command), copy);
+        system.hdfs().download(FormulaPreview.path(command), copy);
         FormulaPreview preview = Json.read(Files.readAllBytes(copy), FormulaPreview.class);
         if (preview.result().filter(result -> result.counts().rows() > 0).isEmpty()) {
             throw new IOException("the preview has no values: " + preview);

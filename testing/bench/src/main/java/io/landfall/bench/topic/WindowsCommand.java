@@ -28,7 +28,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -190,19 +189,16 @@ public final class WindowsCommand implements Callable<Integer> {
 
         @Override
         public void run() {
-            try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+            try (KafkaConsumer<String, byte[]> consumer = KafkaClients.consumer(
+                    broker,
                     Map.of(
-                            ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                            broker,
                             ConsumerConfig.ISOLATION_LEVEL_CONFIG,
                             "read_committed",
                             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                            "earliest"),
-                    new ByteArrayDeserializer(),
-                    new ByteArrayDeserializer())) {
+                            "earliest"))) {
                 consumer.assign(List.of(new TopicPartition(RESULTS, 0)));
                 while (true) {
-                    for (ConsumerRecord<byte[], byte[]> message : consumer.poll(Duration.ofMillis(100))) {
+                    for (ConsumerRecord<String, byte[]> message : consumer.poll(Duration.ofMillis(100))) {
                         JsonNode result = Json.mapper().readTree(message.value());
                         long over = Instant.parse(result.path("window_end").asText())
                                 .toEpochMilli();

@@ -2,6 +2,7 @@ package io.landfall.chaos.oracle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.json.Json;
+import io.landfall.deployer.kafka.KafkaClients;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,15 +13,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Figures that come out of a topic, beside those that must. Each is a line with time, group, rows and sum. */
 public final class WindowResults implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 
-    private final Consumer<byte[], byte[]> consumer;
+    private final Consumer<String, byte[]> consumer;
     private final String late;
     private final Map<String, String> lines = new TreeMap<>();
     private int twice;
@@ -29,16 +28,13 @@ public final class WindowResults implements AutoCloseable {
     /** Reads a topic and that of its late rows from their beginning. */
     public WindowResults(String bootstrapServers, String topic) {
         late = topic + ".late";
-        consumer = new KafkaConsumer<>(
+        consumer = KafkaClients.consumer(
+                bootstrapServers,
                 Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                        bootstrapServers,
                         ConsumerConfig.ISOLATION_LEVEL_CONFIG,
                         "read_committed",
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                        "earliest"),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+                        "earliest"));
         consumer.assign(List.of(new TopicPartition(topic, 0), new TopicPartition(late, 0)));
     }
 
@@ -49,7 +45,7 @@ public final class WindowResults implements AutoCloseable {
 
     /** Reads on, and says what there is until now. */
     public String look() throws IOException {
-        for (ConsumerRecord<byte[], byte[]> message : consumer.poll(POLL)) {
+        for (ConsumerRecord<String, byte[]> message : consumer.poll(POLL)) {
             if (message.topic().equals(late)) {
                 tooLate++;
                 continue;

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,19 +81,11 @@ public final class ChaosSystem {
     }
 
     private static LandfallSystem describe(Path folder, Home home, Map<String, String> further) throws IOException {
-        Map<String, String> environment = new TreeMap<>();
+        Map<String, String> environment = FreePorts.forSystem();
         SETTINGS.forEach((setting, value) -> environment.put(setting.variable(), value));
         environment.put(Setting.VAR.variable(), folder.toString());
         environment.put(Setting.DATASETS.variable(), folder.resolve("datasets").toString());
-        try (FreePorts ports = new FreePorts()) {
-            for (Setting setting : Setting.values()) {
-                if (setting.kind() == Setting.Kind.PORT) {
-                    environment.put(setting.variable(), Integer.toString(ports.next()));
-                }
-            }
-            environment.put(Setting.HDFS.variable(), "hdfs://127.0.0.1:" + ports.next() + "/landfall");
-            environment.put(Setting.KAFKA.variable(), "127.0.0.1:" + ports.next());
-        }
+
         environment.putAll(further);
         return new LandfallSystem(LocalSettings.of(home, environment));
     }
