@@ -2,7 +2,6 @@ package io.landfall.deployer;
 
 import io.cloudevents.CloudEvent;
 import io.cloudevents.kafka.CloudEventDeserializer;
-import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.CommandReader;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
@@ -23,7 +22,6 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -119,8 +117,7 @@ final class DeployerKafkaClient implements AutoCloseable {
     /** Returns when the broker has the event. */
     void publish(StageEvent event) throws IOException, InterruptedException {
         try {
-            events.send(new ProducerRecord<>(event.type().topic(), event.key(), CloudEventCodec.encode(event)))
-                    .get();
+            KafkaClients.publish(events, event);
         } catch (ExecutionException | KafkaException e) {
             throw silent(e);
         }

@@ -1,12 +1,11 @@
 package io.landfall.deployer.control;
 
 import io.cloudevents.CloudEvent;
-import io.cloudevents.kafka.CloudEventDeserializer;
-import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.deployer.kafka.BrokerRetry;
+import io.landfall.deployer.kafka.EventReader;
 import io.landfall.deployer.kafka.KafkaClients;
 import io.landfall.deployer.terminal.Refusal;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -32,7 +30,6 @@ public final class CommandClient implements AutoCloseable {
 
     private final String bootstrapServers;
     private final KafkaConsumer<String, byte[]> answers;
-    private final CloudEventDeserializer decoder = new CloudEventDeserializer();
 
     private CommandClient(String bootstrapServers, KafkaConsumer<String, byte[]> answers) {
         this.bootstrapServers = bootstrapServers;
@@ -92,9 +89,7 @@ public final class CommandClient implements AutoCloseable {
 
     private void send(StageEvent command) throws InterruptedException {
         try (KafkaProducer<String, CloudEvent> producer = KafkaClients.producer(bootstrapServers)) {
-            producer.send(new ProducerRecord<>(
-                            EventType.COMMAND.topic(), command.key(), CloudEventCodec.encode(command)))
-                    .get();
+            KafkaClients.publish(producer, command);
         } catch (ExecutionException | KafkaException e) {
             throw unreachable(e);
         }
@@ -102,16 +97,9 @@ public final class CommandClient implements AutoCloseable {
 
     /** What others write to the topic is passed over, readable or not. */
     private Optional<CommandResult> answer(ConsumerRecord<String, byte[]> record, String commandId) {
-        try {
-            StageEvent event =
-                    CloudEventCodec.decode(decoder.deserialize(record.topic(), record.headers(), record.value()));
-            return event.data() instanceof CommandResult result
-                            && result.commandId().equals(commandId)
-                    ? Optional.of(result)
-                    : Optional.empty();
-        } catch (RuntimeException e) {
-            return Optional.empty();
-        }
+        return EventReader.decode(record)
+                .map(event -> event.data() instanceof CommandResult result ? result : null)
+                .filter(result -> result.commandId().equals(commandId));
     }
 
     private Refusal unreachable(Exception cause) {
@@ -122,6 +110,5 @@ public final class CommandClient implements AutoCloseable {
     @Override
     public void close() {
         answers.close(CloseOptions.timeout(Duration.ZERO)); // It would wait for the answer to its last fetch.
-        decoder.close();
     }
 }

@@ -32,7 +32,6 @@ public final class EventReader implements AutoCloseable {
 
     private final KafkaConsumer<String, byte[]> consumer;
     private final BrokerRetry broker;
-    private final CloudEventDeserializer decoder = new CloudEventDeserializer();
 
     /** Follows events of these types. */
     public EventReader(String bootstrapServers, Collection<EventType> types) {
@@ -84,8 +83,9 @@ public final class EventReader implements AutoCloseable {
         }
     }
 
-    private Optional<StageEvent> decode(ConsumerRecord<String, byte[]> record) {
-        try {
+    /** Empty if the record is no event. */
+    public static Optional<StageEvent> decode(ConsumerRecord<String, byte[]> record) {
+        try (CloudEventDeserializer decoder = new CloudEventDeserializer()) {
             return Optional.of(
                     CloudEventCodec.decode(decoder.deserialize(record.topic(), record.headers(), record.value())));
         } catch (RuntimeException e) {
@@ -96,6 +96,5 @@ public final class EventReader implements AutoCloseable {
     @Override
     public void close() {
         consumer.close(CloseOptions.timeout(Duration.ZERO)); // It would wait for the answer to its last question.
-        decoder.close();
     }
 }

@@ -2,15 +2,20 @@ package io.landfall.deployer.kafka;
 
 import io.cloudevents.CloudEvent;
 import io.cloudevents.kafka.CloudEventSerializer;
+import io.landfall.contract.event.CloudEventCodec;
+import io.landfall.contract.event.StageEvent;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -49,6 +54,13 @@ public final class KafkaClients {
                         TIMEOUT_MILLIS),
                 new StringSerializer(),
                 new CloudEventSerializer());
+    }
+
+    /** Returns when the broker has an event. */
+    public static void publish(Producer<String, CloudEvent> producer, StageEvent event)
+            throws ExecutionException, InterruptedException {
+        producer.send(new ProducerRecord<>(event.type().topic(), event.key(), CloudEventCodec.encode(event)))
+                .get();
     }
 
     /** Writes any messages, many together. */

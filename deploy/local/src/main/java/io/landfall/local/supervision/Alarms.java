@@ -1,7 +1,6 @@
 package io.landfall.local.supervision;
 
 import io.cloudevents.CloudEvent;
-import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.StageEvent;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Each change of an alarm is logged, written down for {@code status}, and published for the bot as soon as Kafka takes it. */
 final class Alarms {
@@ -87,8 +85,7 @@ final class Alarms {
     /** Alarms are rare, so no connection is kept. */
     static void send(String kafka, StageEvent event) throws IOException, InterruptedException {
         try (KafkaProducer<String, CloudEvent> producer = KafkaClients.producer(kafka)) {
-            producer.send(new ProducerRecord<>(event.type().topic(), event.key(), CloudEventCodec.encode(event)))
-                    .get();
+            KafkaClients.publish(producer, event);
         } catch (ExecutionException e) {
             throw new IOException("Kafka does not take the alarm", e);
         }

@@ -1,11 +1,9 @@
 package io.landfall.bench.system;
 
 import io.cloudevents.CloudEvent;
-import io.cloudevents.kafka.CloudEventSerializer;
-import io.landfall.contract.event.CloudEventCodec;
 import io.landfall.contract.event.EventData;
-import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.deployer.kafka.KafkaClients;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,9 +11,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Sends commands with a producer that stays open, so that its start is not measured. */
 final class CommandSender implements AutoCloseable {
@@ -25,10 +20,7 @@ final class CommandSender implements AutoCloseable {
     private final EventCollector answers;
 
     CommandSender(String bootstrapServers, EventCollector answers) {
-        this.producer = new KafkaProducer<>(
-                Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers),
-                new StringSerializer(),
-                new CloudEventSerializer());
+        this.producer = KafkaClients.producer(bootstrapServers);
         this.answers = answers;
     }
 
@@ -46,9 +38,7 @@ final class CommandSender implements AutoCloseable {
                 Instant.now(),
                 new EventData.Command(verb, arguments, "cli:bench"));
         try {
-            producer.send(new ProducerRecord<>(
-                            EventType.COMMAND.topic(), command.key(), CloudEventCodec.encode(command)))
-                    .get();
+            KafkaClients.publish(producer, command);
         } catch (ExecutionException e) {
             throw new IOException("the broker did not take the command: " + e.getCause(), e);
         }
