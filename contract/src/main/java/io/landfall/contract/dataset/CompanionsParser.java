@@ -1,7 +1,6 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,12 +52,7 @@ final class CompanionsParser {
         if (!text.matches("\\d{1,6} ?[smh]")) {
             return ArrivalRules.DEFAULT_WAIT;
         }
-        long amount = Long.parseLong(text.substring(0, text.length() - 1).strip());
-        Duration wait = switch (text.charAt(text.length() - 1)) {
-            case 's' -> Duration.ofSeconds(amount);
-            case 'm' -> Duration.ofMinutes(amount);
-            default -> Duration.ofHours(amount);
-        };
+        Duration wait = SourceParser.duration(text);
         if (wait.compareTo(LONGEST_WAIT) > 0) {
             problems.value(pointer, MessageExcerpt.quoted(text) + " is longer than a week; 168h is the longest");
         }
@@ -138,8 +132,8 @@ final class CompanionsParser {
 
     private Companion.Parameter parameter(JsonPointer parameter) {
         JsonPointer minimumPlace = parameter.appendProperty("minimum");
-        Optional<BigDecimal> minimum = number(minimumPlace);
-        Optional<BigDecimal> maximum = number(parameter.appendProperty("maximum"));
+        Optional<BigDecimal> minimum = document.number(minimumPlace);
+        Optional<BigDecimal> maximum = document.number(parameter.appendProperty("maximum"));
         if (minimum.isPresent() && maximum.isPresent() && minimum.get().compareTo(maximum.get()) > 0) {
             problems.value(
                     minimumPlace,
@@ -164,10 +158,5 @@ final class CompanionsParser {
             allowed.add(value);
         }
         return allowed;
-    }
-
-    private Optional<BigDecimal> number(JsonPointer pointer) {
-        JsonNode node = document.at(pointer);
-        return node.isNumber() ? Optional.of(node.decimalValue()) : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,12 @@ record ContractDocument(String file, JsonNode root, Map<JsonPointer, Place> plac
     Optional<String> text(JsonPointer pointer) {
         JsonNode node = at(pointer);
         return node.isTextual() ? Optional.of(node.textValue()) : Optional.empty();
+    }
+
+    /** A number at a pointer, if there is one and it is a number. */
+    Optional<BigDecimal> number(JsonPointer pointer) {
+        JsonNode node = at(pointer);
+        return node.isNumber() ? Optional.of(node.decimalValue()) : Optional.empty();
     }
 
     /** A scalar at a pointer as it is written in the file, if there is one. */

@@ -1,7 +1,6 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.contract.dataset.FileRules.EmptyFile;
 import io.landfall.contract.dataset.FileRules.RejectLimit;
 import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
@@ -219,7 +218,7 @@ final class FileRulesParser {
     }
 
     private Optional<Long> rows(JsonPointer place) {
-        Optional<BigDecimal> rows = number(place);
+        Optional<BigDecimal> rows = document.number(place);
         boolean wrong = rows.filter(number -> number.signum() < 0
                         || number.compareTo(MOST_ROWS) > 0
                         || number.stripTrailingZeros().scale() > 0)
@@ -239,7 +238,8 @@ final class FileRulesParser {
             problems.key(place, "is not supported for invalidValues; use mustBeLessThan or mustBeLessOrEqualTo");
             return;
         }
-        Optional<BigDecimal> limit = percent ? number(place) : rows(place).map(BigDecimal::valueOf);
+        Optional<BigDecimal> limit =
+                percent ? document.number(place) : rows(place).map(BigDecimal::valueOf);
         if (limit.isEmpty()) {
             return;
         }
@@ -253,10 +253,5 @@ final class FileRulesParser {
             problems.value(place, "is the table's second limit of bad rows; keep one");
         }
         rejected = Optional.of(new RejectLimit(limit.get(), percent, inclusive));
-    }
-
-    private Optional<BigDecimal> number(JsonPointer place) {
-        JsonNode node = document.at(place);
-        return node.isNumber() ? Optional.of(node.decimalValue()) : Optional.empty();
     }
 }

@@ -1,7 +1,6 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,8 +49,9 @@ final class PreprocessStepsParser {
             }
             case "scale" -> {
                 checkColumn(columnPlace, column, ColumnType.Float64.class, "a number without physicalType");
-                BigDecimal offset = number(place.appendProperty("offset")).orElse(BigDecimal.ZERO);
-                yield number(place.appendProperty("factor"))
+                BigDecimal offset =
+                        document.number(place.appendProperty("offset")).orElse(BigDecimal.ZERO);
+                yield document.number(place.appendProperty("factor"))
                         .map(factor -> new PreprocessStep.Scale(column, factor, offset));
             }
             default -> Optional.empty();
@@ -70,10 +70,5 @@ final class PreprocessStepsParser {
         } else if (type != null && !wanted.isInstance(type)) {
             problems.value(place, MessageExcerpt.quoted(name) + " is of another type; the step needs " + words);
         }
-    }
-
-    private Optional<BigDecimal> number(JsonPointer place) {
-        JsonNode node = document.at(place);
-        return node.isNumber() ? Optional.of(node.decimalValue()) : Optional.empty();
     }
 }
