@@ -106,12 +106,12 @@ final class ChatFeatures {
                 parts.heldNotices,
                 new DetailsButton(parts.files, parts.datasets, parts.messages),
                 new FileReportButton(parts.files, parts.reports, parts.deliveries),
-                FileCommandButton.again(parts.files, parts.pending, parts.messages),
-                FileCommandButton.include(parts.files, parts.pending, parts.messages),
-                FileCommandButton.confirm(parts.files, parts.pending, parts.messages),
+                FileCommandButton.again(parts.files, parts.pending),
+                FileCommandButton.include(parts.files, parts.pending),
+                FileCommandButton.confirm(parts.files, parts.pending),
                 new UnusualButtons(parts.files, parts.pending, parts.messages),
-                new AnswerButton(parts.files, parts.pending, parts.messages),
-                new AcceptButton(parts.pending, parts.messages),
+                new AnswerButton(parts.files, parts.pending),
+                new AcceptButton(parts.pending),
                 new PersonButton(parts.persons, parts.records, parts.messages)));
         buttons.addAll(withButtons(commands));
         return buttons;

@@ -2,11 +2,9 @@ package io.landfall.bot.control;
 
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
-import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.outgoing.Button;
 import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.answer.ProposalQuestion;
@@ -25,12 +23,10 @@ public final class AcceptButton implements ButtonAction {
     private static final int MAX_LABEL_LENGTH = 60;
 
     private final PendingCommands commands;
-    private final OutgoingMessages messages;
 
     /** Takes its parts. */
-    public AcceptButton(PendingCommands commands, OutgoingMessages messages) {
+    public AcceptButton(PendingCommands commands) {
         this.commands = commands;
-        this.messages = messages;
     }
 
     @Override
@@ -57,14 +53,10 @@ public final class AcceptButton implements ButtonAction {
         if (arguments.isEmpty()) {
             return press.texts().get("old-button");
         }
-        CommandCall asked = press.asCommand();
+
         PendingCommand command =
                 PendingCommand.of("/" + word() + " " + arguments.get().get("dataset"));
-        messages.put(
-                transaction,
-                asked.messageKey(),
-                press.chatId(),
-                commands.publish(transaction, asked, new Request(Verb.ACCEPT, arguments.get()), command));
+        commands.press(transaction, press, new Request(Verb.ACCEPT, arguments.get()), command);
         return "";
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.bot.control;
 
+import io.landfall.bot.command.ButtonCall;
 import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.outgoing.Content;
@@ -42,6 +43,12 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
 
     /** A published command with the message that answers it. */
     public record Published(long chatId, String messageKey, PendingCommand command) {}
+
+    /** Publishes the command of a button, and shows the first answer in its chat. */
+    public void press(Transaction transaction, ButtonCall press, Request request, PendingCommand command) {
+        CommandCall asked = press.asCommand();
+        messages.put(transaction, asked.messageKey(), press.chatId(), publish(transaction, asked, request, command));
+    }
 
     /** Publishes a command if the person may give it, once for each update from Telegram; returns the first answer. */
     public Content.Text publish(Transaction transaction, CommandCall asked, Request request, PendingCommand command) {

@@ -2,7 +2,6 @@ package io.landfall.bot.period;
 
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
-import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Database;
@@ -163,12 +162,8 @@ public final class HeldNotices implements ButtonAction {
                 .with(Argument.CHANGE, notice.get().change());
         PendingCommand command = PendingCommand.of(press.texts().get("periods." + parts[0]) + ": "
                 + datasets.title(notice.get().dataset()));
-        CommandCall asked = press.asCommand();
-        messages.put(
-                transaction,
-                asked.messageKey(),
-                press.chatId(),
-                commands.publish(transaction, asked, request, command));
+
+        commands.press(transaction, press, request, command);
         return "";
     }
 }

@@ -2,7 +2,6 @@ package io.landfall.bot.question;
 
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
-import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
@@ -11,7 +10,6 @@ import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
 import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.outgoing.Button;
-import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
@@ -30,13 +28,11 @@ public final class AnswerButton implements ButtonAction {
 
     private final FileStates files;
     private final PendingCommands commands;
-    private final OutgoingMessages messages;
 
     /** Takes its parts. */
-    public AnswerButton(FileStates files, PendingCommands commands, OutgoingMessages messages) {
+    public AnswerButton(FileStates files, PendingCommands commands) {
         this.files = files;
         this.commands = commands;
-        this.messages = messages;
     }
 
     /** The buttons that take the answers of a file back. */
@@ -72,14 +68,10 @@ public final class AnswerButton implements ButtonAction {
         if (request.isEmpty()) {
             return press.texts().get(files.find(transaction, press).isPresent() ? "version.outdated" : "unknown-file");
         }
-        CommandCall asked = press.asCommand();
+
         PendingCommand command = PendingCommand.of(
                 press.texts().get("answer") + ": " + request.get().get(Argument.DATASET));
-        messages.put(
-                transaction,
-                asked.messageKey(),
-                press.chatId(),
-                commands.publish(transaction, asked, request.get(), command));
+        commands.press(transaction, press, request.get(), command);
         return "";
     }
 }

@@ -2,14 +2,12 @@ package io.landfall.bot.file.chat;
 
 import io.landfall.bot.command.ButtonAction;
 import io.landfall.bot.command.ButtonCall;
-import io.landfall.bot.command.CommandCall;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.file.FileAddress;
 import io.landfall.bot.file.FileState;
 import io.landfall.bot.file.FileStates;
-import io.landfall.bot.outgoing.OutgoingMessages;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.layout.FileRef;
@@ -25,30 +23,27 @@ public final class FileCommandButton implements ButtonAction {
     private final Verb verb;
     private final FileStates files;
     private final PendingCommands commands;
-    private final OutgoingMessages messages;
 
-    private FileCommandButton(
-            String word, Verb verb, FileStates files, PendingCommands commands, OutgoingMessages messages) {
+    private FileCommandButton(String word, Verb verb, FileStates files, PendingCommands commands) {
         this.word = word;
         this.verb = verb;
         this.files = files;
         this.commands = commands;
-        this.messages = messages;
     }
 
     /** Has the file processed again, under the current contract. */
-    public static ButtonAction again(FileStates files, PendingCommands commands, OutgoingMessages messages) {
-        return new FileCommandButton(AGAIN, Verb.REPROCESS, files, commands, messages);
+    public static ButtonAction again(FileStates files, PendingCommands commands) {
+        return new FileCommandButton(AGAIN, Verb.REPROCESS, files, commands);
     }
 
     /** Confirms a file that looks unusual. */
-    public static ButtonAction confirm(FileStates files, PendingCommands commands, OutgoingMessages messages) {
-        return new FileCommandButton(UnusualButtons.FINE, Verb.CONFIRM, files, commands, messages);
+    public static ButtonAction confirm(FileStates files, PendingCommands commands) {
+        return new FileCommandButton(UnusualButtons.FINE, Verb.CONFIRM, files, commands);
     }
 
     /** Lets in a file that no pattern matches. */
-    public static ButtonAction include(FileStates files, PendingCommands commands, OutgoingMessages messages) {
-        return new FileCommandButton(INCLUDE, Verb.INCLUDE, files, commands, messages);
+    public static ButtonAction include(FileStates files, PendingCommands commands) {
+        return new FileCommandButton(INCLUDE, Verb.INCLUDE, files, commands);
     }
 
     @Override
@@ -68,13 +63,9 @@ public final class FileCommandButton implements ButtonAction {
             return press.texts().get("unknown-file");
         }
         FileRef file = state.get().file();
-        CommandCall asked = press.asCommand();
+
         PendingCommand command = PendingCommand.of("/" + verb.word() + " " + file.dataset() + " " + file.name());
-        messages.put(
-                transaction,
-                asked.messageKey(),
-                press.chatId(),
-                commands.publish(transaction, asked, FileAddress.request(verb, file), command));
+        commands.press(transaction, press, FileAddress.request(verb, file), command);
         return "";
     }
 }
