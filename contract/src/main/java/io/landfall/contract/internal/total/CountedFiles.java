@@ -18,8 +18,6 @@ import java.util.function.Predicate;
 public record CountedFiles(
         long change, List<Version> counting, List<Version> amber, List<Version> waiting, List<FileRef> asking) {
 
-    public static final CountedFiles NONE = new CountedFiles(0, List.of(), List.of(), List.of(), List.of());
-
     /** Of all files. */
     public static CountedFiles of(DatasetState state) {
         return of(state, state.versions(), state.places());

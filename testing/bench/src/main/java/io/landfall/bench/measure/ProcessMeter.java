@@ -3,7 +3,6 @@ package io.landfall.bench.measure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -107,8 +106,6 @@ public final class ProcessMeter {
     private static Optional<String> read(long pid, String file) {
         try {
             return Optional.of(Files.readString(Path.of("/proc", Long.toString(pid), file)));
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
