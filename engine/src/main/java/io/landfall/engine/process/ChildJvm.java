@@ -7,9 +7,12 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +24,19 @@ import java.util.stream.Stream;
  */
 public record ChildJvm(Process process, Path home) implements AutoCloseable {
     private static final String LOG = "log";
+    private static final long POLL_MILLIS = 10;
+    private static final Duration MAX_STANDSTILL = Duration.ofMinutes(5);
+
+    /** A busy machine may take so many times as long for the same work. */
+    private static final int MAX_SLOWDOWN = 20;
+
+    /** How a wait ended. */
+    public enum Outcome {
+        DONE,
+        EXITED,
+        OVER_LIMIT,
+        STALLED
+    }
 
     /**
      * Starts one.
@@ -61,6 +77,35 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
     public void send(String line) throws IOException {
         process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().flush();
+    }
+
+    /**
+     * Waits for a condition while the process works. The limit is on its processor time from now on, so waiting for a busy machine
+     * does not count. Work in several threads also gets at least that much elapsed time.
+     */
+    public Outcome await(BooleanSupplier isDone, Duration limit) throws InterruptedException {
+        return await(isDone, limit, MAX_STANDSTILL);
+    }
+
+    Outcome await(BooleanSupplier isDone, Duration limit, Duration standstill) throws InterruptedException {
+        long earliestEnd = System.nanoTime() + limit.toNanos();
+        Duration before = process.info().totalCpuDuration().orElse(Duration.ZERO);
+        while (!isDone.getAsBoolean()) {
+            if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                return Outcome.EXITED;
+            }
+            long overdue = System.nanoTime() - earliestEnd;
+            if (overdue > 0) {
+                Duration work = process.info().totalCpuDuration().orElse(before).minus(before);
+                if (work.compareTo(limit) > 0) {
+                    return Outcome.OVER_LIMIT;
+                }
+                if (overdue > standstill.toNanos() + MAX_SLOWDOWN * work.toNanos()) {
+                    return Outcome.STALLED;
+                }
+            }
+        }
+        return Outcome.DONE;
     }
 
     /** The first lines of its output. */

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +52,6 @@ final class SqlProcess implements AutoCloseable {
     static final String ANSWER = "answer.json";
 
     private static final int ATTEMPTS = 3;
-    private static final long POLL_MILLIS = 10;
 
     /** After longer work a process may hold much memory, and a new start costs little beside it. */
     private static final Duration MAX_WORK_BEFORE_REUSE = Duration.ofSeconds(10);
@@ -79,7 +77,7 @@ final class SqlProcess implements AutoCloseable {
      * Ends a process that goes beyond these limits.
      *
      * @param memory bytes that the engine may take
-     * @param time how long a request may take
+     * @param time processor time that a request may take
      */
     SqlProcess(long memory, Duration time) {
         this.memory = memory;
@@ -177,7 +175,7 @@ final class SqlProcess implements AutoCloseable {
             Files.deleteIfExists(folder.resolve(ANSWER));
             FolderTree.remove(Files.createDirectories(folder.resolve(OUT)));
             long begin = System.nanoTime();
-            Optional<Message> failure = awaitAnswer(child, folder, begin, isPreempted);
+            Optional<Message> failure = awaitAnswer(child, folder, isPreempted);
             if (failure.isPresent()) {
                 return new Attempt(SqlAnswer.of(Mistake.general(failure.get())), false);
             }
@@ -195,7 +193,7 @@ final class SqlProcess implements AutoCloseable {
     }
 
     /** Returns why there is no answer. */
-    private Optional<Message> awaitAnswer(ChildJvm child, Path folder, long begin, BooleanSupplier isPreempted)
+    private Optional<Message> awaitAnswer(ChildJvm child, Path folder, BooleanSupplier isPreempted)
             throws IOException, InterruptedException {
         Process process = child.process();
         try {
@@ -203,20 +201,19 @@ final class SqlProcess implements AutoCloseable {
         } catch (IOException e) {
             process.waitFor(); // it was gone before it heard of the request
         }
-        while (!Files.exists(folder.resolve(ANSWER))) {
-            if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                return Optional.of(Message.of("sql.crashed")
-                        .with("exitCode", process.exitValue())
-                        .with("log", child.log()));
-            }
-            if (System.nanoTime() - begin > time.toNanos()) {
-                return Optional.of(Message.of("sql.timeout").with("seconds", time.toSeconds()));
-            }
-            if (isPreempted.getAsBoolean()) {
-                throw new PreemptedException();
-            }
+        Path answer = folder.resolve(ANSWER);
+        ChildJvm.Outcome outcome = child.await(() -> Files.exists(answer) || isPreempted.getAsBoolean(), time);
+        if (Files.exists(answer)) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        Message failure = switch (outcome) {
+            case DONE -> throw new PreemptedException();
+            case EXITED ->
+                Message.of("sql.crashed").with("exitCode", process.exitValue()).with("log", child.log());
+            case OVER_LIMIT -> Message.of("sql.timeout").with("seconds", time.toSeconds());
+            case STALLED -> Message.of("worker.stalled");
+        };
+        return Optional.of(failure);
     }
 
     private ChildJvm start() throws IOException {

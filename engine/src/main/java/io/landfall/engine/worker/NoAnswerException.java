@@ -16,7 +16,8 @@ public final class NoAnswerException extends Exception {
 
     /** Whether the cause may be outside of the request, such as a restart of HDFS. */
     public boolean isTemporary() {
-        return Set.of("worker.busy", "worker.failed", "worker.ended").contains(coded.code());
+        return Set.of("worker.busy", "worker.failed", "worker.ended", "worker.stalled")
+                .contains(coded.code());
     }
 
     /** The message for any language. */

@@ -42,7 +42,7 @@ public final class WorkerPool implements Worker, AutoCloseable {
 
     /** Takes the URI of the root on HDFS. Starts nothing. */
     public WorkerPool(String root) {
-        this(root, new Limits(2, 384, Duration.ofMinutes(2), Duration.ofMinutes(5)));
+        this(root, new Limits(2, 384, Duration.ofMinutes(10), Duration.ofMinutes(5)));
     }
 
     WorkerPool(String root, Limits limits) {

@@ -6,8 +6,8 @@ import io.landfall.engine.process.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
 /** One child process, which carries out one request at a time. */
 final class WorkerProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerProcess.class);
-    private static final long POLL_MILLIS = 10;
 
     /** The system property that names Hadoop's client and its configuration, which the parent does not have on its class path. */
     private static final String CLASS_PATH = "landfall.worker.classpath";
@@ -63,18 +62,13 @@ final class WorkerProcess implements AutoCloseable {
         owesReply = true;
         Files.write(child.home().resolve(WorkerMain.REQUEST), Json.bytes(request));
         child.send(request.getClass().getName());
-        long begin = System.nanoTime();
-        while (!Files.exists(answer) && !Files.exists(problem)) {
-            if (child.process().waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw logged(request, causeOfEnd(), String.join("\n", child.log()));
-            }
-            if (System.nanoTime() - begin > request.timeLimit().toNanos()) {
-                throw logged(
-                        request,
-                        Message.of("worker.timeout")
-                                .with("seconds", request.timeLimit().toSeconds()),
-                        "");
-            }
+        Duration limit = request.timeLimit();
+        switch (child.await(() -> Files.exists(answer) || Files.exists(problem), limit)) {
+            case EXITED -> throw logged(request, causeOfEnd(), String.join("\n", child.log()));
+            case OVER_LIMIT ->
+                throw logged(request, Message.of("worker.timeout").with("seconds", limit.toSeconds()), "");
+            case STALLED -> throw logged(request, Message.of("worker.stalled"), "");
+            case DONE -> {}
         }
         if (Files.exists(answer)) {
             return take(answer, request.answerType());

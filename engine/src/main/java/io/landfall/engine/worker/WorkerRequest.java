@@ -20,7 +20,7 @@ public interface WorkerRequest<A> {
      */
     A carryOut(Hdfs hdfs) throws IOException, NoAnswerException;
 
-    /** The worker is killed after this time. */
+    /** The worker is killed after this much processor time. */
     default Duration timeLimit() {
         return Duration.ofMinutes(2);
     }

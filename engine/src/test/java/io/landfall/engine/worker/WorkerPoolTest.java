@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
@@ -42,6 +43,7 @@ class WorkerPoolTest {
                 case "variables" -> String.join(" ", System.getenv().keySet());
                 case "refuse" -> throw new NoAnswerException(Message.of("command.not-sealed"));
                 case "fail" -> throw new IOException("no DataNode");
+                case "spin" -> String.valueOf(new Random(1).longs().sum());
                 case "grow" -> "x".repeat(500 << 20);
                 case "flood" -> "x".repeat(17 << 20);
                 default -> {
@@ -100,7 +102,7 @@ class WorkerPoolTest {
             assertThatThrownBy(() -> ask(pool, "fail")).hasMessageContaining("can't be read now (no DataNode)");
             assertThat(process(pool)).isEqualTo(first);
 
-            assertThatThrownBy(() -> pool.ask(new Act("hang", Duration.ofSeconds(1))))
+            assertThatThrownBy(() -> pool.ask(new Act("spin", Duration.ofSeconds(1))))
                     .hasMessageContaining("stopped after 1 s");
             assertThat(first.isAlive()).isFalse();
             assertThatThrownBy(() -> ask(pool, "grow")).hasMessageContaining("more than 128 MB of memory");
