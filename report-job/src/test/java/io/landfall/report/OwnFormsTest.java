@@ -10,7 +10,7 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
-import io.landfall.contract.internal.form.AuthorRights;
+import io.landfall.contract.internal.author.AuthorRights;
 import io.landfall.contract.internal.form.FormMistakes;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.RunVerdict;

@@ -5,7 +5,7 @@ import io.landfall.bot.person.Person;
 import io.landfall.bot.totals.SenderTotals;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.hdfs.WebHdfs;
-import io.landfall.contract.internal.form.AuthorRights;
+import io.landfall.contract.internal.author.AuthorRights;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.sender.ExcusedPeriods;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.landfall.contract.form.saved;
 
-import io.landfall.contract.internal.form.AuthorRights;
+import io.landfall.contract.internal.author.AuthorRights;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.FileNotFoundException;

@@ -1,4 +1,4 @@
-package io.landfall.contract.internal.form;
+package io.landfall.contract.internal.author;
 
 import java.util.List;
 import java.util.Map;
