@@ -2,8 +2,8 @@ package io.landfall.bot.rows;
 
 import io.landfall.bot.selection.RowSelection;
 import io.landfall.bot.selection.SelectionException;
-import io.landfall.bot.totals.Queries;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.sender.Senders;
 import java.sql.SQLException;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.landfall.bot.totals;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.layout.FileRef;
 import java.sql.Connection;
 import java.sql.SQLException;

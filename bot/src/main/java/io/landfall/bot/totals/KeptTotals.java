@@ -7,6 +7,7 @@ import io.landfall.bot.worker.Signal;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.internal.total.TotalRemarks;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.internal.figure.FigureTable;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.layout.FileRef;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.landfall.bot.totals;
 
-import io.landfall.bot.database.RowReader;
+import io.landfall.contract.internal.jdbc.Queries;
+import io.landfall.contract.internal.jdbc.Queries.RowReader;
 import io.landfall.contract.layout.FileRef;
 import java.sql.ResultSet;
 import java.sql.SQLException;

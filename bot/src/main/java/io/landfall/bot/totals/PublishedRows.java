@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.figure.DatasetRows;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
@@ -139,7 +140,7 @@ record PublishedRows(
     @Override
     public List<List<String>> select(String sql) {
         try {
-            return published.queries().rows(sql, Queries::texts);
+            return published.queries().rows(sql, Queries::allTexts);
         } catch (SQLException e) {
             throw new DatabaseException(
                     "the figures of " + rules().contract().dataset() + " can't be read: " + e.getMessage(), e);

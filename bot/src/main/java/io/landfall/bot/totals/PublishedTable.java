@@ -3,6 +3,7 @@ package io.landfall.bot.totals;
 import io.landfall.bot.table.RowsDatabase;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.total.UnitTotals;

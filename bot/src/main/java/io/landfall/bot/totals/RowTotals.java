@@ -2,6 +2,7 @@ package io.landfall.bot.totals;
 
 import io.landfall.bot.database.Transaction;
 import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.PartQuery;
 import io.landfall.contract.internal.total.Total;
@@ -108,7 +109,8 @@ public final class RowTotals {
         PartQuery query = new PartQuery(List.of("coalesce(" + label + ", '')"), List.of(input(measure.summary(), "")));
         String rows = "%s WHERE %s AND %s AND (%s) = ANY (?)".formatted(table.name(), condition, further, unit());
         List<Map.Entry<String, Total>> groups = new ArrayList<>();
-        for (List<String> row : table.queries().rows(query.largest(rows, limit), Queries::texts, (Object) spellings)) {
+        for (List<String> row :
+                table.queries().rows(query.largest(rows, limit), Queries::allTexts, (Object) spellings)) {
             Total.Part part = query.read(row).parts().get(0).sum();
             groups.add(Map.entry(
                     row.get(0),
@@ -152,7 +154,7 @@ public final class RowTotals {
 
     private Cell cell(PartQuery query, ResultSet row) throws SQLException {
         TotalRules rules = table.rules();
-        PartQuery.Group group = query.read(Queries.texts(row));
+        PartQuery.Group group = query.read(Queries.allTexts(row));
         String sender = rules.contract().senders().nameOf(row.getString("sender"));
         String unit = group.keys().get(1);
         PartQuery.Part all = group.parts().get(0);

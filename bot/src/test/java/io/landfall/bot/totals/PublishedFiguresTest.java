@@ -10,6 +10,7 @@ import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.formula.Value;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.servers.RandomFigures;
 import java.lang.reflect.Proxy;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.contract.dataset.ContractSql.Place;
+import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -168,12 +169,10 @@ final class SqlEngine implements Database, AutoCloseable {
 
     /** What the engine's parser makes of a query. */
     JsonNode tree(String query) throws SQLException {
-        try (PreparedStatement parser = connection.prepareStatement("SELECT json_serialize_sql(?::VARCHAR)")) {
-            parser.setString(1, query);
-            try (ResultSet result = parser.executeQuery()) {
-                result.next();
-                return TREES.readTree(result.getString(1));
-            }
+        try {
+            return TREES.readTree(new Queries(connection)
+                    .texts("SELECT json_serialize_sql(?::VARCHAR)", query)
+                    .get(0));
         } catch (IOException e) {
             throw new SQLException("its tree can't be read", e);
         }
@@ -182,14 +181,9 @@ final class SqlEngine implements Database, AutoCloseable {
     /** Functions whose value does not only come from their arguments. */
     private Set<String> changing() throws SQLException {
         if (changing.isEmpty()) {
-            try (PreparedStatement select = connection.prepareStatement(
-                            "SELECT DISTINCT function_name FROM duckdb_functions() WHERE stability <> 'CONSISTENT'"
-                                    + " AND function_name NOT IN ('error', 'getvariable')");
-                    ResultSet names = select.executeQuery()) {
-                while (names.next()) {
-                    changing.add(names.getString(1));
-                }
-            }
+            changing.addAll(new Queries(connection)
+                    .texts("SELECT DISTINCT function_name FROM duckdb_functions() WHERE stability <> 'CONSISTENT'"
+                            + " AND function_name NOT IN ('error', 'getvariable')"));
         }
         return changing;
     }
@@ -265,18 +259,13 @@ final class SqlEngine implements Database, AutoCloseable {
 
     @Override
     public List<List<String>> texts(String query) throws SQLException {
-        List<List<String>> rows = new ArrayList<>();
-        try (PreparedStatement select = connection.prepareStatement(query);
-                ResultSet result = select.executeQuery()) {
-            while (result.next()) {
-                List<String> row = new ArrayList<>();
-                for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-                    row.add(text(result, i));
-                }
-                rows.add(row);
+        return new Queries(connection).rows(query, result -> {
+            List<String> row = new ArrayList<>();
+            for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                row.add(text(result, i));
             }
-        }
-        return rows;
+            return row;
+        });
     }
 
     @Override
@@ -298,11 +287,7 @@ final class SqlEngine implements Database, AutoCloseable {
 
     /** The first number that a query gives. */
     long number(String sql) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(sql);
-                ResultSet result = select.executeQuery()) {
-            result.next();
-            return result.getLong(1);
-        }
+        return new Queries(connection).number(sql);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Runs statements with parameters, and reads small results. */
 public record Queries(Connection connection) {
@@ -74,6 +75,15 @@ public record Queries(Connection connection) {
             }
         }
         return all;
+    }
+
+    /** All values of a row; NULL is the empty text. */
+    public static List<String> allTexts(ResultSet row) throws SQLException {
+        List<String> values = new ArrayList<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            values.add(Objects.requireNonNullElse(row.getString(i), ""));
+        }
+        return values;
     }
 
     private static void bind(PreparedStatement statement, Object... values) throws SQLException {
