@@ -2,13 +2,12 @@ package io.landfall.engine.sql;
 
 import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.PublishRules.SameKey;
+import io.landfall.contract.internal.runtime.Resources;
 import io.landfall.contract.internal.total.RowMasks;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
 import io.landfall.engine.sql.SqlRequest.Others;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -22,7 +21,7 @@ import java.util.stream.Collectors;
 record SqlSources(Path folder, SqlRequest request, SqlEngine engine) {
     void create() throws SQLException, IOException, SqlMistakeException {
         parameters();
-        engine.execute(resource("macros.sql"));
+        engine.execute(Resources.text(SqlSources.class, "macros.sql"));
         for (Map.Entry<String, String> list : request.sql().lists().entrySet()) {
             list(list.getKey(), list.getValue());
         }
@@ -103,14 +102,5 @@ record SqlSources(Path folder, SqlRequest request, SqlEngine engine) {
         return names.stream()
                 .map(name -> "'" + folder.resolve(SqlProcess.IN).resolve(name) + "'")
                 .collect(Collectors.joining(", ", "[", "]"));
-    }
-
-    private static String resource(String name) throws IOException {
-        try (InputStream in = SqlSources.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IOException(name + " is missing in the jar");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

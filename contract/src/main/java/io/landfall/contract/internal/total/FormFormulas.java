@@ -109,11 +109,6 @@ public final class FormFormulas {
         return measures.stream().filter(found::contains).toList();
     }
 
-    /** The column of which this one is the year to date. */
-    public Optional<String> monthly(String column) {
-        return having(Over.PERIODS, column).stream().map(FormFormula::monthly).findFirst();
-    }
-
     private List<FormFormula> having(Over over, String target) {
         return all.stream()
                 .filter(formula -> formula.over() == over && formula.target().equals(target))

@@ -1,15 +1,10 @@
 package io.landfall.contract.internal.words;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.landfall.contract.internal.runtime.Resources;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
 
@@ -21,14 +16,7 @@ public final class WordLists {
     private WordLists() {}
 
     private static Properties load(String language) {
-        String name = "words_" + language + ".properties";
-        try (InputStream in = Objects.requireNonNull(WordLists.class.getResourceAsStream(name), name)) {
-            Properties words = new Properties();
-            words.load(new InputStreamReader(in, StandardCharsets.UTF_8));
-            return words;
-        } catch (IOException e) {
-            throw new UncheckedIOException("can't read " + name, e);
-        }
+        return Resources.properties(Resources.bytes(WordLists.class, "words_" + language + ".properties"));
     }
 
     /** The entries of a list. */
