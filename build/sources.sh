@@ -198,8 +198,8 @@ prepare() {
 # Neither help nor a typing error is worth a build.
 first_build() {
   if [[ "${*: -1}" =~ ^(-h|--help)$ ]] && manual "${*:1:$#-1}"; then exit; fi
-  if [[ "$(manual help)" != *$'\n  '"$1 "* ]]; then
-    printf "unknown verb '%q'; ./landfall help lists all\n" "$1" >&2
+  if [[ "$(manual 'help all')" != *$'\n  '"$1 "* ]]; then
+    printf "unknown verb '%q'; ./landfall help all lists every verb\n" "$1" >&2
     exit 2
   fi
   # An earlier release is operated and ended with its own jars. Those of 1.0 have other main classes for these verbs.

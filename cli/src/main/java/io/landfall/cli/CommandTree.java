@@ -83,10 +83,11 @@ public final class CommandTree {
             if (arguments.length > 0 && !isHelp(arguments[0])) {
                 return line(List.of(arguments[0])).execute(arguments);
             }
-            if (arguments.length > 1 && !isHelp(arguments[1])) {
+            boolean listsAll = arguments.length > 1 && arguments[1].equals("all");
+            if (arguments.length > 1 && !listsAll && !isHelp(arguments[1])) {
                 return run(arguments[1], "--help");
             }
-            context.terminal().out().print(Overview.text(available));
+            context.terminal().out().print(listsAll ? Overview.all(available) : Overview.daily(available));
             return arguments.length == 0 ? Refusal.WRONG_INPUT : 0;
         } catch (Refusal | IOException e) {
             return context.terminal().report(e);
@@ -129,7 +130,8 @@ public final class CommandTree {
         Verb verb = Verb.of(typed)
                 .filter(each -> each.is(Verb.Trait.TERMINAL))
                 .orElseThrow(() -> Refusal.wrongInput("unknown verb '" + Terminal.plain(typed) + "'"
-                        + NearestName.hint(typed, Overview.words(available)) + "\n./landfall help lists all"));
+                        + NearestName.hint(typed, Overview.words(available))
+                        + "\n./landfall help all lists every verb"));
         return VerbLine.of(JobCommand.of(context, verb));
     }
 

@@ -1,56 +1,77 @@
 package io.landfall.cli;
 
-import io.landfall.cli.Word.Group;
 import io.landfall.cli.Word.Needs;
-import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Lists verbs without loading their classes. */
 final class Overview {
+    /** With the text around them and the next prompt, these fit a terminal of 24 lines and 80 columns. */
+    private static final List<Group> DAILY = List.of(
+            new Group("Start", "combine demo up down"),
+            new Group("Every day", "status accept answer rejects history undo close report sql"));
+
+    /** Each {@link Word} and each {@link Verb} for the terminal, by what it acts on. */
+    private static final List<Group> ALL = List.of(
+            new Group("Your own files, while nothing runs", "combine draft try"),
+            new Group("Processes", "demo up serve down status logs"),
+            new Group("Contracts", "contracts accept check apply"),
+            new Group("Datasets", "history undo pause resume delete"),
+            new Group("Files that wait or need attention", "answer confirm include dismiss fail"),
+            new Group("Stored files", "withdraw replace reinstate reprocess verify erase"),
+            new Group("Rejected rows", "rejects substitute unsubstitute drop"),
+            new Group("Current rows", "sql export publish cql notebooks"),
+            new Group("Senders, APIs and topics", "attribute excuse unlink fetch send"),
+            new Group("Periods and reports", "close reopen report"),
+            new Group("The installation", "install doctor login backup restore janitor clean"),
+            new Group("The streaming job", "deployments redeploy rollback rescale savepoint"),
+            new Group("The command line", "help completion"),
+            new Group("The source code", "build test chaos bench fuzz"));
+
+    private record Group(String heading, String verbs) {
+        /** Those that need no more than is available. */
+        List<String> words(Needs available) {
+            return Stream.of(verbs.split(" ", -1))
+                    .filter(word -> Word.of(word).stream().allMatch(own -> own.needs.compareTo(available) <= 0))
+                    .toList();
+        }
+    }
+
     private Overview() {}
 
-    /** The summaries by verb, of those in a group that need no more than is available. */
-    private static Map<String, String> summaries(Group group, Needs available) {
-        Map<String, String> summaries = new LinkedHashMap<>();
-        for (Word word : Word.values()) {
-            if (word.group == group && word.needs.compareTo(available) <= 0) {
-                summaries.put(word.word(), word.summary);
-            }
-        }
-        for (Verb verb : Verb.all(Verb.Trait.TERMINAL)) {
-            Group its = verb.required().contains(Argument.DATASET) ? Group.DATA : Group.OPERATION;
-            if (its == group && Word.of(verb.word()).isEmpty()) {
-                summaries.put(verb.word(), verb.purpose().english());
-            }
-        }
-        return summaries;
-    }
-
     static List<String> words(Needs available) {
-        return Stream.of(Group.values())
-                .flatMap(group -> summaries(group, available).keySet().stream())
-                .toList();
+        return ALL.stream().flatMap(group -> group.words(available).stream()).toList();
     }
 
-    static String text(Needs available) {
+    static String daily(Needs available) {
+        return text(DAILY, available, "  %-8s %s\n")
+                + "\n./landfall help all lists every verb; ./landfall help <verb> explains one.\n";
+    }
+
+    static String all(Needs available) {
+        return text(ALL, available, "  %-12s %s\n")
+                + "\nEvery verb has --help. Settings are environment variables or lines in .env; see .env.example.\n";
+    }
+
+    private static String text(List<Group> groups, Needs available, String lineFormat) {
         StringBuilder text = new StringBuilder("""
                 Usage: ./landfall <verb> [options]
-                Copies, checks and stores the files that people put into a folder, and makes reports.
+                Turns the files that people send into checked tables, totals and reports.
                 """);
-        for (Group group : Group.values()) {
-            Map<String, String> summaries = summaries(group, available);
-            if (!summaries.isEmpty()) {
-                text.append("\n" + group.name().charAt(0)
-                        + group.name().substring(1).toLowerCase(Locale.ROOT) + "\n");
+        for (Group group : groups) {
+            List<String> words = group.words(available);
+            if (!words.isEmpty()) {
+                text.append("\n" + group.heading() + "\n");
             }
-            summaries.forEach((word, summary) -> text.append("  %-12s %s\n".formatted(word, summary)));
+            words.forEach(word -> text.append(lineFormat.formatted(word, summary(word))));
         }
-        return text
-                + "\nEvery verb has --help. Settings are environment variables or lines in .env; see .env.example.\n";
+        return text.toString();
+    }
+
+    private static String summary(String word) {
+        return Word.of(word)
+                .map(own -> own.summary)
+                .orElseGet(() -> Verb.of(word).orElseThrow().purpose().english());
     }
 }

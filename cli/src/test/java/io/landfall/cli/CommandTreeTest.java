@@ -54,6 +54,7 @@ class CommandTreeTest {
         String page = Files.readString(PAGE);
         StringBuilder expected = new StringBuilder(page.substring(0, page.indexOf(MARK)) + MARK);
         expected.append("\n## help\n\n```text\n" + run(0, "--help") + "```\n");
+        expected.append("\n## help all\n\n```text\n" + run(0, "help", "all") + "```\n");
         tree().line(Needs.LIBRARIES).getSubcommands().forEach((word, verb) -> {
             if (!word.equals("help")) {
                 describe(word, verb, expected);
@@ -80,6 +81,7 @@ class CommandTreeTest {
         }
 
         assertThat(bash("./landfall --help")).isEqualTo(run(0, "help"));
+        assertThat(bash("./landfall help all")).isEqualTo(run(0, "help", "all"));
         assertThat(bash("./landfall help withdraw")).isEqualTo(run(0, "withdraw", "--help"));
         assertThat(bash("./landfall report check -h")).isEqualTo(run(0, "report", "check", "-h"));
         assertThat(bash("./landfall withdrew; echo $?"))
@@ -105,9 +107,26 @@ class CommandTreeTest {
     }
 
     @Test
+    void theShortHelpLeavesRoomForThePromptOnOneScreen() {
+        assertThat(run(0, "help").lines())
+                .hasSizeLessThan(24)
+                .allMatch(line -> line.length() < 80)
+                .anyMatch(line -> line.contains("./landfall help all"));
+    }
+
+    @Test
+    void theLongHelpHasEachVerbOnceInASmallGroup() {
+        String all = run(0, "help", "all");
+
+        assertThat(Overview.words(Needs.SOURCES)).doesNotHaveDuplicates();
+        assertThat(Word.values()).allMatch(word -> all.contains("\n  " + word.word() + " "));
+        assertThat(all.split("\n\n", -1)).allMatch(group -> group.lines().count() <= 10);
+    }
+
+    @Test
     void everyVerbForTheTerminalHasHelp() {
         assertThat(Verb.all(Verb.Trait.TERMINAL)).isNotEmpty().allSatisfy(verb -> {
-            assertThat(run(0, "help")).contains("\n  " + verb.word() + " ");
+            assertThat(run(0, "help", "all")).contains("\n  " + verb.word() + " ");
             assertThat(run(0, verb.word(), "--help")).startsWith("Usage: ./landfall " + verb.word());
         });
     }

@@ -36,7 +36,7 @@ class ReleaseInterfaceIT {
     void everyVerbIsStillThereWithItsFlags(@TempDir Path folder) throws Exception {
         try (LocalCluster cluster = LocalCluster.in(folder.resolve("var"), Map.of());
                 LandfallScript script = new LandfallScript(cluster, folder.resolve("tree"))) {
-            String verbs = script.call("help").out();
+            String verbs = script.call("help", "all").out();
             Map<String, List<String>> byCommand = promised("commands.txt").stream()
                     .collect(Collectors.groupingBy(line -> line.replaceFirst(" -.*", "")));
             for (Map.Entry<String, List<String>> command : byCommand.entrySet()) {
