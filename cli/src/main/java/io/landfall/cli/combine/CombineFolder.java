@@ -109,7 +109,7 @@ final class CombineFolder {
                 DatasetContract contract = process(job, files, plan);
                 String dataset = contract.dataset();
                 History history = History.read(job.store(), dataset);
-                remarks.add(contract, history.state(), new Ledger(job.store()).newest(dataset));
+                remarks.add(contract, given.isEmpty(), history.state(), new Ledger(job.store()).newest(dataset));
                 remarks.addZone(contract, job.store());
                 Path file = writers.isEmpty() ? out : WriteTable.beside(out, dataset);
                 checkReplaceable(file);

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 
 /** What people must know about single files beside the totals. Each map is by the files' paths below the folder. */
 final class Remarks {
+    /** The notes on how a file differs from what its contract declares. */
+    private static final Set<String> DIFFERENCES = Set.of("reading.differs", "reading.headers", "reading.spelling");
+
     /** Their rows are missing, since they can't be read. */
     final Map<String, String> refused = new TreeMap<>();
 
@@ -74,14 +77,14 @@ final class Remarks {
         });
     }
 
-    /** Adds the files of a dataset. */
-    void add(DatasetContract contract, DatasetState state, List<LedgerEntry> newest) {
+    /** Adds the files of a dataset. No one has seen what a drafted contract declares, so differences from that get no note. */
+    void add(DatasetContract contract, boolean isDrafted, DatasetState state, List<LedgerEntry> newest) {
         DatasetChecks all = new DatasetChecks(state, contract);
         for (LedgerEntry entry : newest) {
             Place place = state.place(entry.file().fileId()).orElseThrow();
             if (place.outcome() == Place.Outcome.READ) {
                 Version version = state.version(place.version()).orElseThrow();
-                add(state, place, version, entry, all.of(version, entry.checks(), entry.codedNotes()));
+                add(state, place, version, entry, all.of(version, entry.checks(), entry.codedNotes()), isDrafted);
             } else {
                 (entry.question().isPresent() ? waiting : refused)
                         .put(
@@ -94,7 +97,8 @@ final class Remarks {
         }
     }
 
-    private void add(DatasetState state, Place place, Version version, LedgerEntry entry, CheckList checked) {
+    private void add(
+            DatasetState state, Place place, Version version, LedgerEntry entry, CheckList checked, boolean isDrafted) {
         String name = entry.file().name();
         // An answer may have ended the amber of a failed check, but --yes answers without looking.
         List<Message> doubts = new ArrayList<>(checked.reasons());
@@ -120,6 +124,7 @@ final class Remarks {
                     name,
                     Message.inEnglish(entry.codedNotes().stream()
                             .filter(note -> !Unusual.isReason(note))
+                            .filter(note -> !isDrafted || !DIFFERENCES.contains(note.code()))
                             .toList()));
         }
     }

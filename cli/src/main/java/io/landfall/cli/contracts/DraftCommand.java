@@ -12,20 +12,25 @@ import io.landfall.engine.draft.ContractDraft;
 import io.landfall.engine.draft.Questions;
 import io.landfall.engine.draft.Stated;
 import io.landfall.engine.question.DraftQuestions;
+import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,6 +46,8 @@ import picocli.CommandLine.Parameters;
 public final class DraftCommand implements Callable<Integer> {
 
     private static final Pattern CONTRACT = Pattern.compile("(?:.*/)?([a-z][a-z0-9-]{0,63})\\.odcs\\.yaml");
+
+    private static final int MAX_FILES = 5;
 
     private final ToolContext context;
 
@@ -129,12 +136,13 @@ public final class DraftCommand implements Callable<Integer> {
             context.out().flush();
             context.err().println();
         }
-        TrialText text = new TrialText(context.err(), 1);
-        for (int i = 0; i < files.size(); i++) {
-            text.print(files.get(i).name(), draft.trials().get(i));
-        }
-        draft.waiting()
+        printTrials(files, draft.trials());
+        draft.waiting().stream()
+                .limit(MAX_FILES)
                 .forEach(question -> context.err().println("In the inbox it would wait for an answer: " + question));
+        if (draft.waiting().size() > MAX_FILES) {
+            context.err().println("Further questions: " + (draft.waiting().size() - MAX_FILES));
+        }
         openSeries.ifPresent(question -> context.complain(question.text() + " The draft only assumes that "
                 + question.likeliest().label() + ". To decide, add --series."));
         if (strict && (!draft.waiting().isEmpty() || draft.trials().stream().anyMatch(trial -> trial.rejected() > 0))) {
@@ -147,6 +155,30 @@ public final class DraftCommand implements Callable<Integer> {
                                 ? "./landfall apply puts the contract into force; then put files into inbox/" + name
                                         + "/"
                                 : "To use the contract, add --out datasets/" + name + ".odcs.yaml");
+    }
+
+    /** Of many files, prints those that most need attention, and the sum of all. */
+    private void printTrials(List<SourceFile> files, List<ContractTrial> trials) {
+        TrialText text = new TrialText(context.err(), 1);
+        IntStream.range(0, files.size())
+                .boxed()
+                .sorted(Comparator.comparing((Integer i) -> !hasFault(trials.get(i)))
+                        .thenComparing(i -> -trials.get(i).notes().size()))
+                .limit(MAX_FILES)
+                .sorted()
+                .forEach(i -> text.print(files.get(i).name(), trials.get(i)));
+        if (files.size() > MAX_FILES) {
+            long rows = trials.stream().mapToLong(ContractTrial::rows).sum();
+            long rejected = trials.stream().mapToLong(ContractTrial::rejected).sum();
+            long faulty = trials.stream().filter(DraftCommand::hasFault).count();
+            PrintStream err = context.err();
+            err.printf(Locale.ROOT, "All %,d files: %,d of %,d rows pass.%n", files.size(), rows - rejected, rows);
+            err.println("Files with rejected rows or failed checks: " + faulty + ". ./landfall try shows every file.");
+        }
+    }
+
+    private static boolean hasFault(ContractTrial trial) {
+        return trial.rejected() > 0 || !trial.checks().failures().isEmpty();
     }
 
     private static boolean isCharset(String name) {

@@ -144,6 +144,16 @@ class CombineCommandTest {
     }
 
     @Test
+    void notesAnUnexpectedFormatOnlyUnderAGivenContract() throws IOException {
+        file("march.csv", MARCH);
+        file("april.csv", APRIL.replace(',', ';'));
+
+        assertThat(texts(combine(0).get("notes"))).noneMatch(note -> note.contains("expected"));
+        assertThat(texts(combineWith(CONTRACT, 0).get("notes")))
+                .contains("april.csv: read as: semicolons; expected: commas");
+    }
+
+    @Test
     void draftsAContractAndPrintsTheTotalsByMonth() throws IOException {
         file("2026/march.csv", MARCH);
         file("2026/april.csv", APRIL);

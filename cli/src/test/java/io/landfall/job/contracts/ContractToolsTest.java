@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -75,6 +76,24 @@ class ContractToolsTest {
 
         assertThat(out()).contains("id: boiler-room\n", "- name: pressure\n");
         assertThat(err()).contains("3 of 3 rows pass.");
+    }
+
+    @Test
+    void sumsUpADraftOfManyFilesAndShowsTheOneWithAFault() throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("draft"));
+        for (int day = 10; day < 30; day++) {
+            String rows = "2026-03-%1$d,Tea,%1$d.50\n2026-03-%1$d,Jam,1%1$d.25\n".formatted(day);
+            String name = "sales-" + day + ".csv";
+            Files.writeString(
+                    folder.resolve(name), "Day,Item,Amount\n" + rows + (day == 27 ? "2026-03-77,Oil,4.00\n" : ""));
+            arguments.add(name);
+        }
+
+        assertThat(run(arguments.toArray(String[]::new))).isZero();
+
+        assertThat(err())
+                .contains("sales-27.csv: 2 of 3 rows pass", "All 20 files: 40 of 41 rows pass.", "failed checks: 1.");
+        assertThat(err().lines()).hasSizeLessThan(24);
     }
 
     @Test

@@ -242,6 +242,9 @@ final class Transaction {
                 new FileHistory(hdfs).sealed(new UnitRef(dataset, unit.getKey()), unit.getValue());
             }
             publish(unit.getValue());
+            LogLines.of(unit.getValue())
+                    .forEach(line ->
+                            LOG.info("{}, change {}: {}", dataset, plan.change().number(), line));
         }
         unreviewed.add(plan.change());
         return Optional.of(plan.change());

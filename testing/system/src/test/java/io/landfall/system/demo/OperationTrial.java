@@ -64,6 +64,17 @@ final class OperationTrial {
         assertThat(cluster.command("restore", backups.toString()).err()).contains("./landfall down");
     }
 
+    /** Also reads the copy that a rotation has just made. */
+    boolean hasLogged(String process, String text) throws IOException {
+        Path log = cluster.system().table().log(process);
+        for (Path file : List.of(log, Path.of(log + ".1"))) {
+            if (Files.exists(file) && new String(Files.readAllBytes(file), StandardCharsets.UTF_8).contains(text)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private URI address(Setting port) {
         return URI.create("http://127.0.0.1:" + cluster.setting(port) + "/");
     }

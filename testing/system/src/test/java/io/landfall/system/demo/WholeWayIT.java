@@ -216,6 +216,9 @@ class WholeWayIT {
         LedgerEntry entry = awaitEntry("climate-daily", "weather-more.csv");
         assertThat(entry.rows()).isEqualTo(new RowCounts(100, 99, 1, 0));
         assertThat(entry.rejectsByRule()).containsExactly(Map.entry("location:pattern", 1L));
+        await(
+                "its line in the log",
+                () -> new OperationTrial(cluster).hasLogged("taskmanager", "weather-more.csv (99 of 100 rows stored)"));
         awaitEvent("the delivery of its report", delivered(entry.file()));
         assertThatDocumentsAreAsPublished(entry.file());
     }
