@@ -1,5 +1,4 @@
 @import io.landfall.bot.overview.OverviewTable
-@import io.landfall.bot.overview.PeriodGap
 @import io.landfall.bot.text.Texts
 @import java.time.LocalDate
 @import java.util.Optional
@@ -7,9 +6,8 @@
 @param OverviewTable table
 @param Optional<String> sender = Optional.empty()
 @param Optional<LocalDate> period = Optional.empty()
-!{var total = table.totals().total(table.unit(), sender, period); var summed = table.totals().summed(); var remarks = table.remarks(sender, period);}
-@template.grid.total(figure = summed.figure(total).map(texts::number).orElse("–"), rows = table.rows(table.unit(), sender, period))@if(summed.hasSums())<small>${texts.get("overview.rows", total.rows())}</small>@endif
-@if(sender.isEmpty() && period.isPresent())
-  @for(var gap : PeriodGap.of(table, period.get()))<small><bdi>${texts.said(gap)}</bdi></small> @endfor
-@endif
-@template.remarks(texts, remarks)
+@param boolean isInCell = false
+!{var figure = table.figure(sender, period);}
+@template.grid.total(figure = figure.map(texts::number).orElse("–"), rows = table.rows(table.unit(), sender, period))
+@if(!isInCell && table.totals().summed().hasSums())<small>${texts.get("overview.rows", table.totals().total(table.unit(), sender, period).rows())}</small>@endif
+@template.remarks(texts, table.remarks(sender, period), isInCell)

@@ -4,13 +4,14 @@
 @import java.util.Optional
 @param Texts texts
 @param OverviewTable table
-!{var periods = table.filledPeriods(); var senders = table.senders(); var columns = table.formColumns();}
+!{var periods = table.periods().stream().filter(table::hasRows).toList(); var senders = table.senders(); var columns = table.formColumns();}
 @if(!columns.isEmpty())
   <section id="whole-form">
     <h2>${texts.get("overview.form.whole")}</h2>
     @for(LocalDate period : periods)
-      <details id="form-${period.toString()}" open="${period.equals(periods.get(0))}">
+      <details id="form-${period.toString()}" open="${period.equals(periods.get(periods.size() - 1))}">
         <summary>${table.title(period, texts)}</summary>
+        @template.remarks(texts, table.remarks(Optional.empty(), Optional.of(period)))
         <div class="wide" tabindex="0" role="region" aria-label="${texts.get("overview.form.whole")}: ${table.title(period, texts)}">
           <table>
             <thead><tr>
@@ -34,7 +35,7 @@
 <section id="by-line">
   <h2>${texts.get("overview.form.title")}: <bdi>${table.contract().titleOf(table.column().orElseThrow())}</bdi></h2>
   @for(LocalDate period : periods)
-    <details id="lines-${period.toString()}" open="${period.equals(periods.get(0))}">
+    <details id="lines-${period.toString()}" open="${period.equals(periods.get(periods.size() - 1))}">
       <summary>${table.title(period, texts)}</summary>
       <div class="wide" tabindex="0" role="region" aria-label="${table.title(period, texts)}">
         <table>

@@ -18,26 +18,29 @@
 @param List<DigestFiles> backlogs
 @template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("overview.css", "picture.js", "picture.css", "campaign.js", "campaign.css"), content = @`
   @template.dataset.tabs(texts = texts, dataset = contract.dataset(), title = contract.title(), current = "overview")
+  !{boolean hasTotals = runs.isEmpty(); var shown = needs.table().filter(any -> hasTotals); String home = "/datasets/" + contract.dataset();}
+  !{var filled = shown.filter(table -> !table.grid().periods().isEmpty());}
+  @if(shown.isPresent())
+    !{OverviewTable table = shown.get();}
+    <div class="panel" id="glance">
+      <dl class="numbers headline" id="headline">
+        @template.dataset.period(texts = texts, table = table)
+        <div id="grand-total">
+          <dt><bdi>${table.measure(texts)}</bdi>, ${texts.get("overview.all-time")}</dt>
+          <dd>@template.figure(texts = texts, table = table)</dd>
+        </div>
+      </dl>
+      @template.dataset.chart(texts, table)
+      @for(var hint : table.totals().summed().hints())<p class="hint"><bdi>${texts.said(hint)}</bdi></p>@endfor
+    </div>
+  @endif
+  @if(known.isPresent())@template.dataset.lag(texts, known.get())@endif
   @for(DigestFiles backlog : backlogs)
     @template.backlog(texts = texts, files = backlog, title = contract.title())
   @endfor
-  !{boolean hasTotals = runs.isEmpty(); var shown = needs.table(); String home = "/datasets/" + contract.dataset();}
-  @if(hasTotals && shown.isPresent())
-    !{OverviewTable table = shown.get();}
-    <dl class="numbers headline" id="headline">
-      @template.dataset.period(texts = texts, table = table)
-      <div id="grand-total">
-        <dt><bdi>${table.measure(texts)}</bdi>, ${texts.get("overview.all-time")}</dt>
-        <dd>@template.figure(texts = texts, table = table)</dd>
-      </div>
-    </dl>
-    @for(var remark : table.remarks().all())<p class="message warning"><bdi>${texts.said(remark)}</bdi></p>@endfor
-    @for(var hint : table.totals().summed().hints())<p class="hint"><bdi>${texts.said(hint)}</bdi></p>@endfor
-  @endif
-  @if(ZoneRequest.of(contract).isPresent())<div id="zone" data-load="${home}/zone"></div>@endif
-  @if(contract.series().isPresent() && needs.files().stream().anyMatch(each -> each.file().known().doubt().isPresent()))<div id="series" data-load="${home}/series"></div>@endif
-  @if(known.isPresent())@template.dataset.lag(texts, known.get())@endif
   <p class="links" id="to-senders">
+    @if(needs.count() > 0)<a class="to-decide" href="#needs">${texts.get("home.decisions", needs.count())}</a>@endif
+    <a class="to-decide" id="to-zone" href="#zone">${texts.get("overview.zone.check")}</a>
     @if(!contract.senders().all().isEmpty())
       <a href="${home}/senders">${texts.get("deliveries.open")}</a>
     @elseif(hasTotals && contract.arrival().source().isEmpty())
@@ -47,19 +50,20 @@
     @if(hasTotals)@template.dataset.closing(texts, needs)@endif
     <a href="${home}/history">${texts.get("changes.title")}</a>
   </p>
-  @template.home.decisions(texts = texts, all = List.of(needs), isKnown = shown.isPresent())
-  @if(hasTotals && !contract.overview().summaries().figures().isEmpty())<section id="figures" data-load="${home}/figures"></section>@endif
-  @if(hasTotals && shown.isPresent() && !shown.get().grid().periods().isEmpty())
-    @if(!shown.get().totals().summed().lines().isEmpty())@template.formLines(texts = texts, table = shown.get())@endif
-    @template.totals(texts = texts, table = shown.get())
-  @endif
+  @if(filled.isPresent())@template.totals(texts = texts, table = filled.get())@endif
   @if(runs.isPresent())
     !{RunChoice choice = runs.get();}
     <section id="runs" data-load="${home}/runs${choice.query(choice.verdict(), choice.from())}">
       <h2>${texts.get("campaign.runs")}</h2>
       <p class="hint"><a href="${home}/runs">${texts.get("picture.loading")}</a></p>
     </section>
-  @else
+  @endif
+  @template.home.decisions(texts = texts, all = List.of(needs), isKnown = needs.table().isPresent())
+  @if(ZoneRequest.of(contract).isPresent())<div id="zone" data-load="${home}/zone"></div>@endif
+  @if(contract.series().isPresent() && needs.files().stream().anyMatch(each -> each.file().known().doubt().isPresent()))<div id="series" data-load="${home}/series"></div>@endif
+  @if(hasTotals)
+    @if(!contract.overview().summaries().figures().isEmpty())<section id="figures" data-load="${home}/figures"></section>@endif
+    @if(filled.isPresent() && !filled.get().totals().summed().lines().isEmpty())@template.formLines(texts = texts, table = filled.get())@endif
     @template.picture.section(texts = texts, dataset = contract.dataset())
   @endif
 `)

@@ -8,9 +8,15 @@
 @param OverviewTable table
 @param boolean hasTotal = true
 @param String suffix = ""
-<%-- Who has delivered for the current period, and its total. The suffix keeps the ids of several datasets apart. --%>
-@if(table.grid().current().isPresent())
-  !{LocalDate period = table.grid().current().get(); List<String> open = table.senders(period, Status.MISSING, Status.AWAITED); int delivered = table.senders(period, Status.DELIVERED).size();}
+<%-- The total of the last period that has data, and who has delivered for it. The suffix keeps the ids of several datasets apart. --%>
+@if(table.grid().lastDelivered().isPresent())
+  !{LocalDate period = table.grid().lastDelivered().get(); List<String> open = table.senders(period, Status.MISSING, Status.AWAITED); int delivered = table.senders(period, Status.DELIVERED).size();}
+  @if(hasTotal)
+    <div class="lead" id="period-total${suffix}">
+      <dt><bdi>${table.measure(texts)}</bdi>, ${table.title(period, texts)}</dt>
+      <dd>@template.figure(texts = texts, table = table, period = Optional.of(period))</dd>
+    </div>
+  @endif
   @if(!table.contract().senders().expected().isEmpty())
     <div id="delivered${suffix}" class="${table.senders(period, Status.MISSING).isEmpty() ? "" : "partly"}">
       <dt>${texts.get("overview.delivered", table.title(period, texts))}</dt>
@@ -18,17 +24,11 @@
         @if(!open.isEmpty())
           <small><bdi>${texts.get("overview.open", String.join(", ", open.stream().limit(5).toList()) + (open.size() > 5 ? " …" : ""))}</bdi></small>
           @if(table.contract().arrival().deliveries().isPresent())
-            !{String due = texts.iso(table.grid().rules().on(period).due());}
-            <small>${texts.get("overview.due")} <time datetime="${due}">${due}</time></small>
+            !{var rules = table.grid().rules();}
+            <small title="${table.grid().deadline(period, texts)}">${texts.get("overview.due")} ${texts.day(LocalDate.ofInstant(rules.on(period).due(), rules.zone()))}</small>
           @endif
         @endif
       </dd>
-    </div>
-  @endif
-  @if(hasTotal)
-    <div id="period-total${suffix}">
-      <dt><bdi>${table.measure(texts)}</bdi>, ${table.title(period, texts)}</dt>
-      <dd>@template.figure(texts = texts, table = table, period = Optional.of(period))</dd>
     </div>
   @endif
 @endif

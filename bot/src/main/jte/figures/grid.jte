@@ -16,5 +16,5 @@
       </tbody>
     </table>
   </div>
-  @for(var remark : grid.value().get().remarks())<p class="message warning"><bdi>${texts.said(remark)}</bdi></p>@endfor
+  @template.remarks(texts, grid.value().get().remarks())
 @endif

@@ -6,7 +6,7 @@
 @param Texts texts
 @param Card card
 !{String dataset = card.needs().dataset(); String home = "/datasets/" + dataset;}
-<article class="dataset-card" data-key="card ${dataset}">
+<article class="dataset-card panel" data-key="card ${dataset}">
   <h3 class="waiting"><a href="${home}"><bdi>${card.needs().title()}</bdi></a>
     @if(card.isPaused())<span class="state">${texts.get("dataset.paused")}</span>@endif</h3>
   @if(card.needs().table().isPresent())

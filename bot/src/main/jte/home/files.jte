@@ -6,11 +6,11 @@
 @import io.landfall.contract.internal.history.FileStatus
 @param Texts texts
 @param Needs.AboutFiles decision
-@param gg.jte.Content place
+@param boolean namesDataset
 !{FileView file = decision.file(); String address = "/files/" + file.file().key();}
 <li class="${file.state().word()}" data-key="${file.file().key()}">
   <div>
-    @if(file.state() != ShownState.PROPOSED)${place}@endif
+    @if(file.state() != ShownState.PROPOSED)@template.home.place(file.file().dataset(), file.dataset(), namesDataset)@endif
     <a href="${address}"><bdi>${file.file().name()}</bdi></a>
     @if(decision.count() > 1)${texts.get("home.more-files", decision.count() - 1)}@endif
     @template.standing(texts = texts, file = file)

@@ -41,15 +41,23 @@
     <p class="message" id="working"><a href="/files?show=working">${texts.get("group.WORKING")}</a>:
       <bdi>${String.join(", ", working.stream().map(state -> state.file().name()).toList())}</bdi> …</p>
   @endif
-  @if(!isNew)
-    @template.home.decisions(texts = texts, all = needs, isKnown = cards.stream().noneMatch(Card::isUncertain), namesDatasets = true, proposals = proposals)
-  @endif
-  @if(!cards.isEmpty())
-    <h2>${texts.get("datasets")}</h2>
-    <div class="dataset-cards">@for(Card card : cards)@template.home.card(texts, card)@endfor</div>
-    <p class="links">
-      <a href="/reports">${texts.get("home.all-reports")}</a>
-      @if(person.seesAll())<a href="/tables">${texts.get("tables.question")}</a>@endif
-    </p>
-  @endif
+  !{long open = needs.stream().mapToLong(Needs::count).sum() + proposals.size();}
+  <div id="desk">
+    @if(!cards.isEmpty())
+      <section id="cards">
+        <div class="filter">
+          <h2>${texts.get("datasets")}</h2>
+          @if(open > 0)<a class="to-decide" href="#needs">${texts.get("home.decisions", open)}</a>@endif
+        </div>
+        <div class="dataset-cards">@for(Card card : cards)@template.home.card(texts, card)@endfor</div>
+        <p class="links">
+          <a href="/reports">${texts.get("home.all-reports")}</a>
+          @if(person.seesAll())<a href="/tables">${texts.get("tables.question")}</a>@endif
+        </p>
+      </section>
+    @endif
+    @if(!isNew)
+      @template.home.decisions(texts = texts, all = needs, isKnown = cards.stream().noneMatch(Card::isUncertain), namesDatasets = true, proposals = proposals)
+    @endif
+  </div>
 `)

@@ -52,7 +52,7 @@
       </label>
     @endif
   </div>
-  @for(Message remark : remarks)<p class="message warning"><bdi>${texts.said(remark)}</bdi></p>@endfor
+  @template.remarks(texts, remarks)
   @for(Message hint : totals.summed().hints())<p class="hint"><bdi>${texts.said(hint)}</bdi></p>@endfor
   <div class="sums">
     @if(totals.byMonth().isPresent())

@@ -36,7 +36,7 @@
         <th scope="col">${texts.get("overview.sender")}</th>
         @for(LocalDate period : periods)
           !{var grid = shown.orElseThrow().grid();}
-          <th scope="col">${grid.title(period, texts)}
+          <th scope="col" data-in-view="${period.equals(periods.get(periods.size() - 1)) ? "true" : null}">${grid.title(period, texts)}
             @if(contract.arrival().deliveries().isPresent())
               <small title="${grid.deadline(period, texts)}">${texts.get("deliveries.due", texts.day(LocalDate.ofInstant(grid.rules().on(period).due(), grid.rules().zone())))}</small>
             @endif
@@ -63,8 +63,8 @@
     </table>
   </div>
   <p class="pages">
-    @if(skipped > 0)<a href="${home}/senders?from=${Math.max(0, skipped - DeliveryTable.MAX_PERIODS)}">${texts.get("overview.newer")}</a>@endif
     @if(shown.filter(DeliveryTable::hasOlder).isPresent())<a href="${home}/senders?from=${skipped + DeliveryTable.MAX_PERIODS}">${texts.get("overview.older")}</a>@endif
+    @if(skipped > 0)<a href="${home}/senders?from=${Math.max(0, skipped - DeliveryTable.MAX_PERIODS)}">${texts.get("overview.newer")}</a>@endif
   </p>
   !{boolean hasTemplate = TemplateWorkbook.fits(contract);}
   <p class="actions">

@@ -2,6 +2,9 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.ledger.RowCounts;
+import io.landfall.contract.ledger.RangeResult;
+import java.util.Map;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -74,6 +77,26 @@ class HomeTest {
                 .contains("To decide: 3", "and 1 more file", "no header Its rows do not count")
                 .contains("February 2026 1 of 3", "February 2026 4.50", "all periods 125.00");
         assertThat(page("/")).containsOnlyOnce("/answer/0-all").doesNotContain(Offices.EAST);
+    }
+
+    @Test
+    void ordersDecisionsByTheirEffectAndNotByTheirAge() throws Exception {
+        offices.store("a.csv", "North", "2026-01-10", 1, 1);
+        ScriptedFiles files = new ScriptedFiles(offices);
+        files.waiting("copy.csv", "North", files.stored("b.csv", "North", 9));
+        files.failed(files.stored("broken.csv", "North", 1));
+        // More new files with a bad cell than a page reads.
+        for (int n = 0; n < 32; n++) {
+            long rejected = n == 0 ? 7 : 1;
+            RowCounts rows = new RowCounts(100, 100 - rejected, rejected, 0);
+            files.stored(files.entry(n + ".csv", "North", 100)
+                    .ranges(List.of(new RangeResult(0, 0, 1, rows, Map.of("amount:type", rejected), List.of())))
+                    .build());
+        }
+
+        String home = words("/");
+        assertThat(home.substring(home.lastIndexOf("To decide")))
+                .containsSubsequence("copy.csv", "broken.csv", "no file for January", "7 of 100", "1 of 100");
     }
 
     @Test

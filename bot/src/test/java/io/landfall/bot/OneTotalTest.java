@@ -73,8 +73,8 @@ class OneTotalTest {
         Version april = store("North", "2025-04-01T01:00", "", "('Tea', 20, 1), ('Jam', 300, 1)");
 
         assertThat(overview())
-                .contains("April 2025 March 2025 all periods", "320 2 rows 1 1 row 321 3 rows")
-                .doesNotContain("remark");
+                .contains("March 2025 April 2025 all periods", "North 1 320 321 South", "321 3 rows")
+                .doesNotContain("3 rows 1 remark");
         assertThat(totals("")).contains("March 2025 1 1 April 2025 2 320 Total 3 321");
         assertThat(receipt(april).first()).contains(LocalDate.of(2025, 4, 1));
 
@@ -115,8 +115,9 @@ class OneTotalTest {
         String remark = "Includes files that are in doubt and not confirmed: 2.csv.";
         assertThat(overview())
                 .contains(
-                        "North 700 1 row 1 remark " + remark + " 7 1 row 707 2 rows 1 remark",
-                        "South 9 1 row missing 9 1 row East");
+                        "all periods 716 3 rows 1 remark " + remark,
+                        "North 7 700 " + remark + " 707 " + remark,
+                        "South missing 9 9 East");
         assertThat(totals("")).contains(remark);
 
         change(kopecks);
@@ -159,7 +160,7 @@ class OneTotalTest {
         assertThat(overview())
                 .contains(
                         "all periods 40 2 rows",
-                        "North 30 1 row 50 1 row 30 1 row",
+                        "North 50 30 30",
                         "without a snapshot in the period: East.",
                         "except: South (2026-02-05)");
         assertThat(totals(""))

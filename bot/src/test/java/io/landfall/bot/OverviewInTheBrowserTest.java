@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 
 /** The overview and the list of what needs attention, in a real browser. */
@@ -120,18 +122,60 @@ class OverviewInTheBrowserTest {
         assertThat(browser.all("#deliveries .state"))
                 .extracting(WebElement::getText)
                 .containsExactly(
-                        "needs correction",
                         "delivered",
                         "delivered",
                         "needs correction",
+                        "missing",
                         "late",
+                        "needs correction",
                         "missing",
-                        "expected",
                         "missing",
-                        "missing");
+                        "expected");
         assertThat(PageFit.problems(browser, "senders")).isEmpty();
         browser.click("#deliveries a", "needs correction");
         browser.await("h1", "north 2.csv");
+    }
+
+    /** With {@code -Dscreenshots} it leaves the manual's picture, {@code page.png}. */
+    @Test
+    void showsTheTotalTheChartAndFiveSendersOnTheFirstScreenDespiteProblems(@TempDir Path other) throws Exception {
+        List<String> names = List.of("Centre", "East", "North", "South", "West");
+        String senders =
+                names.stream().map(name -> "{name: " + name + "}").toList().toString();
+        try (Offices five = new Offices(other, Offices.CONTRACT.replaceAll("\\[\\{name: North.*]", senders))) {
+            // Six months; the last office has not sent January, and February is not due.
+            for (int n = 0; n < 29; n++) {
+                String day = LocalDate.of(2025, 8, 10).plusMonths(n / 5).toString();
+                five.store(n + ".csv", names.get(n % 5), day, 40 + n + n * n % 23, 10_412.35);
+            }
+            five.look();
+            browser.size(1366, 768);
+            browser.driver().get(five.address(Offices.PAGE));
+            browser.await("#picture .sums");
+            browser.screenshot("page");
+
+            five.lone.take(List.of(TestEvents.asks(ASKING), TestEvents.failed(FAILED, "no header")));
+            five.look();
+            browser.click(".languages [lang=ru]", "");
+            browser.await("#period-total", "январь 2026");
+            browser.await("#picture .sums");
+            browser.screenshot("first-screen-ru");
+            for (String part : List.of("#period-total", "#trend", ".to-decide", "#by-sender")) {
+                Rectangle box = browser.await(part).getRect();
+                assertThat(box.y + box.height).as(part).isLessThan(768);
+            }
+            assertThat(browser.all(".warning")).isEmpty();
+            browser.click("#period-total summary", "2 замечания");
+            assertThat(browser.await("#period-total ul").getText()).contains("West", "may.csv");
+            browser.click("#by-sender summary", "");
+            assertThat(PageFit.problems(browser, "five-offices-ru")).isEmpty();
+
+            browser.phone(390, 1000);
+            browser.driver().get(five.address(Offices.PAGE + "/overview"));
+            Rectangle january = browser.await("#by-sender th", "январь 2026").getRect();
+            assertThat(january.x + january.width).isBetween(300, 390);
+            browser.screenshot("first-screen-ru-phone");
+        }
     }
 
     @Test

@@ -38,19 +38,39 @@ class OverviewTest {
 
             assertThat(offices.overview())
                     .contains(
-                            "Delivered for February 2026 0 of 3",
+                            "Amount , December 2025 3,005.03 4 rows",
+                            "Delivered for December 2025 1 of 3",
+                            "no date October 2025 November 2025 December 2025 February 2026 all periods",
+                            "73 Oct 2025 – Nov 2025",
+                            "3.01K Dec 2025 To decide",
                             "all periods 3,080.03 45 rows",
                             "North : no file for November 2025 The totals lack",
-                            "Юг : no file for December 2025, November 2025 The totals lack",
-                            "North expected 3,000.03 3 rows missing 3.00 30 rows 3,003.03 33 rows",
-                            "Юг expected 5.00 1 row missing missing 70.00 10 rows 2.00 1 row 77.00 12 rows",
-                            "&lt;b&gt;East&lt;/b&gt; &amp; Co");
+                            "Юг : no file for November 2025, December 2025 The totals lack",
+                            "North 3.00 missing 3,000.03 expected 3,003.03",
+                            "Юг 2.00 70.00 missing 5.00 missing expected 77.00",
+                            "&lt;b&gt;East&lt;/b&gt; &amp; Co")
+                    .doesNotContain(" 0.00 ", "0 of 3");
             assertThat(offices.commands()).isEmpty();
             offices.lone.clock.pass(Duration.ofSeconds(10));
             offices.sql("update file_count set in_stored = 5000");
             offices.look();
             assertThat(offices.commands())
                     .containsExactly(new Command("attribute", Map.of("dataset", Offices.DATASET), "schedule"));
+        }
+    }
+
+    @Test
+    void opensWithTheLastPeriodThatHasDataHoweverLongAgo() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            offices.store("a.csv", "North", "2026-01-10", 1, 30);
+            offices.store("b.csv", "North", "2026-02-10", 1, -10);
+            offices.look();
+            offices.lone.clock.pass(Duration.ofDays(250));
+
+            assertThat(offices.overview())
+                    .contains("Amount , February 2026 -10", "Later periods", "Sender January 2026 February 2026");
+            assertThat(offices.ask("GET", Offices.PAGE + "/overview", "").body().replace('"', '\''))
+                    .containsSubsequence("y='0.0' width='1' height='75.0'", "y='75.0' width='1' height='25.0'");
         }
     }
 
@@ -145,7 +165,7 @@ class OverviewTest {
             offices.lone.clock.pass(Duration.ofSeconds(1));
             offices.seal("b.csv", "North", 7);
             assertThat(offices.overview())
-                    .contains("March 2026 February 2026 all periods North 7 4 11", "by the arrival");
+                    .contains("February 2026 March 2026 all periods North 4 7 11", "by the arrival");
         }
     }
 

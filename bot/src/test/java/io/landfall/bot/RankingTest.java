@@ -140,9 +140,9 @@ class RankingTest {
     void theOverviewAndTheEditorShowValuesByMonth() throws Exception {
         assertThat(words("GET", "/figures", ""))
                 .contains(
-                        "All periods February 2026 January 2026 &lt;Gap&gt;: Sales, 10 -10 0 -10 &lt;Gap&gt;: Costs, 20 40 30 10 Goal 1,600 1,600 1,600");
+                        "All periods January 2026 February 2026 &lt;Gap&gt;: Sales, 10 -10 -10 0 &lt;Gap&gt;: Costs, 20 40 10 30 Goal 1,600 1,600 1,600");
         assertThat(words("POST", "/formulas/preview", "kind=figure&figure=Best" + formula("MAX([Actual]; \"10\")")))
-                .contains("Best 120 120 90");
+                .contains("Best 120 90 120");
         assertThat(words("POST", "/formulas", "kind=figure&figure=Loop" + formula("[Loop] + 1")))
                 .contains("from itself");
     }

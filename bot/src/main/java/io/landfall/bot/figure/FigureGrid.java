@@ -116,6 +116,7 @@ public record FigureGrid(List<String> headers, List<Row> rows, List<Message> rem
         return months.stream()
                 .sorted(Comparator.comparing(line -> line.keys().get(0), Comparator.reverseOrder()))
                 .limit(MAX_MONTHS)
+                .sorted(Comparator.comparing(line -> line.keys().get(0)))
                 .toList();
     }
 

@@ -23,9 +23,14 @@ public final class Attention implements OwnCommands.Handler {
         this.datasets = datasets;
     }
 
-    /** The newest files of a dataset that need attention. */
-    public List<FileView> newest(Transaction transaction, String dataset, int most) {
-        return views(new FileStates().newest(transaction, FileGroup.ATTENTION, List.of(dataset), 0, most));
+    /** The files of a dataset that need attention, the newest first. Those that only have rejected rows follow, by their number. */
+    public List<FileView> first(Transaction transaction, String dataset, int most) {
+        return views(transaction.query(
+                "select body from landed_file where dataset = ? and in_attention order by case when in_stored and not unusual"
+                        + " then nullif(rows_quarantined, 0) end desc nulls first, listed_at desc, name desc limit ?",
+                FileStates::read,
+                dataset,
+                most));
     }
 
     /** How many files of a dataset need attention. */

@@ -56,10 +56,10 @@ public final class FindNeeds {
     }
 
     private List<Needs.AboutFiles> files(Transaction transaction, String dataset) {
-        Map<String, FileView> newest = new LinkedHashMap<>();
-        attention.newest(transaction, dataset, MAX_READ).forEach(file -> newest.putIfAbsent(subject(file), file));
-        return newest.values().stream()
-                .limit(MAX_LISTED)
+        Map<String, FileView> bySubject = new LinkedHashMap<>();
+        attention.first(transaction, dataset, MAX_READ).forEach(file -> bySubject.putIfAbsent(subject(file), file));
+        return bySubject.values().stream()
+                .sorted(Needs.BY_EFFECT).limit(MAX_LISTED)
                 .map(file -> decision(transaction, file))
                 .toList();
     }

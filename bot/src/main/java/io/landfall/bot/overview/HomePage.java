@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The first page: all open decisions, then a card for each dataset. */
+/** The first page: a card for each dataset, and all open decisions. */
 public final class HomePage implements WebFeature {
     private static final int MAX_WORKING = 3;
 
@@ -149,7 +149,7 @@ public final class HomePage implements WebFeature {
                         transaction,
                         dataset,
                         totals.flatMap(known -> overviews.table(
-                                transaction, contract.orElseThrow(), known, column, Optional.empty(), 0))),
+                                transaction, contract.orElseThrow(), known, column, Optional.empty(), Optional.empty()))),
                 totals,
                 contract.filter(Datasets::hasRuns).isPresent(),
                 isPaused,

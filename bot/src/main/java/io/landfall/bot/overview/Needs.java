@@ -5,6 +5,7 @@ import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.file.ShownState;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.ClosedPeriod;
+import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.HeldChange;
 import io.landfall.contract.message.Message;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param dataset its name; it may have no contract yet
  * @param title what people call it; external text
  * @param senders the names of its senders
- * @param files the newest decisions about files
+ * @param files the decisions about files that have the largest effect
  * @param fileCount how many files need attention in all
  * @param undecided the newest dismissed files that are still amber or wait for an answer
  * @param withoutSender the newest stored files whose sender is not known
@@ -42,8 +43,26 @@ public record Needs(
         List<ClosedPeriod> closed,
         Optional<OverviewTable> table) {
 
+    /** A proposal, then files that are lacking or in doubt as a whole, then those with rejected rows; each by the rows at stake. */
+    public static final Comparator<FileView> BY_EFFECT = Comparator.comparing(
+                    (FileView file) -> file.state() != ShownState.PROPOSED)
+            .thenComparing(file -> file.state() == ShownState.PARTLY)
+            .thenComparing(Needs::rowsAtStake, Comparator.reverseOrder());
+
     /** One decision. Files share it if they wait for the same answer or proposal. */
     public record AboutFiles(FileView file, long count, Optional<ShownQuestion> asked) {}
+
+    /** The most rows that an answer alters; 0 for a file that has not been read. */
+    private static long rowsAtStake(FileView file) {
+        return file.known().doubt().stream()
+                .flatMap(doubt -> doubt.options().stream().map(Doubt.Option::effect))
+                .mapToLong(effect -> effect.added() + effect.changed() + effect.removed())
+                .max()
+                .orElse(
+                        file.state() == ShownState.PARTLY
+                                ? file.rows().quarantined()
+                                : file.rows().read());
+    }
 
     /** The senders who have missed a deadline. */
     public List<String> late() {

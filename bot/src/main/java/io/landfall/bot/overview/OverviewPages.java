@@ -51,10 +51,9 @@ public final class OverviewPages implements WebFeature {
     /** Answers with the page; {@code showsRuns} puts the runs in place of the totals. */
     public void show(Context context, DatasetContract contract, boolean showsRuns) {
         Optional<String> column = column(context, contract);
-        int skipped = Optional.ofNullable(context.queryParam("from"))
+        Optional<Integer> skipped = Optional.ofNullable(context.queryParam("from"))
                 .filter(number -> number.matches("\\d{1,8}"))
-                .map(Integer::valueOf)
-                .orElse(0);
+                .map(Integer::valueOf);
         Optional<String> unit = Optional.ofNullable(context.queryParam("unit"));
         Optional<KeptTotals.Known> known = totals(contract, column, !showsRuns);
         Map<String, Object> values = database.inTransaction(transaction -> Map.of(
@@ -91,7 +90,7 @@ public final class OverviewPages implements WebFeature {
             KeptTotals.Known known,
             Optional<String> column,
             Optional<String> unit,
-            int skipped) {
+            Optional<Integer> skipped) {
         return known.totals()
                 .map(sums -> new OverviewTable(
                         contract,

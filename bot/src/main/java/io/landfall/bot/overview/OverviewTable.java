@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * @param column the one that is added up
  * @param unit the currency or unit that is shown, if the rows have several
- * @param skipped how many newer periods there are
+ * @param from how many newer periods a person has skipped
  */
 public record OverviewTable(
         DatasetContract contract,
@@ -37,13 +37,42 @@ public record OverviewTable(
         SenderRemarks remarks,
         Optional<String> column,
         String unit,
-        int skipped) {
+        Optional<Integer> from) {
 
     private static final int MAX_PERIODS = 5;
+    private static final int MAX_BARS = 12;
 
-    /** The periods that are shown, the newest first. */
+    /** Unless a person has chosen, at most two periods follow the last one with a delivery. */
+    private int skipped() {
+        return from.orElseGet(() ->
+                Math.max(0, grid.lastDelivered().map(grid.periods()::indexOf).orElse(0) - 2));
+    }
+
+    /** The periods that are shown, the oldest first. */
     public List<LocalDate> periods() {
-        return grid.periods().stream().skip(skipped).limit(MAX_PERIODS).toList();
+        return grid.periods().stream()
+                .skip(skipped())
+                .limit(MAX_PERIODS)
+                .sorted()
+                .toList();
+    }
+
+    /** The periods of the chart, the oldest first. It ends with one that has rows. */
+    public List<LocalDate> charted() {
+        return grid.periods().stream()
+                .skip(skipped())
+                .filter(period -> !period.equals(SenderTotals.UNDATED))
+                .dropWhile(period -> !hasRows(period))
+                .limit(MAX_BARS)
+                .sorted()
+                .toList();
+    }
+
+    /** The total of a sender or all, in a period or all. A period without rows has none, rather than 0. */
+    public Optional<BigDecimal> figure(Optional<String> sender, Optional<LocalDate> period) {
+        return totals.summed()
+                .figure(totals.total(unit, sender, period))
+                .filter(any -> period.map(this::hasRows).orElse(true));
     }
 
     /** The contract's senders, then others that files have; an empty name stands for files without one. */
@@ -70,22 +99,14 @@ public record OverviewTable(
 
     /** The address of the older periods, if there are any. */
     public Optional<String> older() {
-        return grid.periods().size() > skipped + MAX_PERIODS
-                ? Optional.of(address(skipped + MAX_PERIODS))
+        return grid.periods().size() > skipped() + MAX_PERIODS
+                ? Optional.of(address(skipped() + MAX_PERIODS))
                 : Optional.empty();
     }
 
     /** The address of the newer periods, if there are any. */
     public Optional<String> newer() {
-        return skipped > 0 ? Optional.of(address(Math.max(0, skipped - MAX_PERIODS))) : Optional.empty();
-    }
-
-    /** The periods that have rows, the newest first. */
-    public List<LocalDate> filledPeriods() {
-        return periods().stream()
-                .filter(period -> totals.cells().keySet().stream()
-                        .anyMatch(key -> key.period().equals(period)))
-                .toList();
+        return skipped() > 0 ? Optional.of(address(Math.max(0, skipped() - MAX_PERIODS))) : Optional.empty();
     }
 
     /** One line of a form in a period, for a sender or all; empty if it has no value there. */
@@ -116,8 +137,8 @@ public record OverviewTable(
         return Optional.of(rows).filter(any -> KeptTotals.isPublished(contract));
     }
 
-    private String address(int from) {
-        return "/datasets/" + contract.dataset() + "/overview?from=" + from + "&total=" + column.orElse("")
+    private String address(int newer) {
+        return "/datasets/" + contract.dataset() + "/overview?from=" + newer + "&total=" + column.orElse("")
                 + (totals.summed().units().isMixed()
                         ? "&unit=" + URLEncoder.encode(Summed.CHOICE + unit, StandardCharsets.UTF_8)
                         : "");
@@ -149,12 +170,20 @@ public record OverviewTable(
         return totals.cells().keySet().stream().anyMatch(key -> key.sender().equals(sender));
     }
 
+    /** Whether any sender has rows in a period. */
+    public boolean hasRows(LocalDate period) {
+        return totals.cells().keySet().stream().anyMatch(key -> key.period().equals(period));
+    }
+
     /** What stands beside the total of a sender or all, in a period or all. */
     public List<Message> remarks(Optional<String> sender, Optional<LocalDate> period) {
-        return remarks.on(
+        List<Message> found = remarks.on(
                 sender,
                 period.filter(first -> totals.byDates() && !first.equals(SenderTotals.UNDATED))
                         .map(first -> new Days(first, grid.rules().on(first).to()))
                         .orElse(Days.ALL));
+        Optional<Message> gap = period.filter(any -> sender.isEmpty())
+                .flatMap(first -> Message.all(PeriodGap.of(this, first)).ifAny());
+        return Stream.concat(gap.stream(), found.stream()).toList();
     }
 }

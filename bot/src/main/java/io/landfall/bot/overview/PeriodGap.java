@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What stands beside a period's total if senders are missing, so that it is not taken for a decline. */
-public final class PeriodGap {
+final class PeriodGap {
     private static final int MAX_NAMED = 3;
 
     private PeriodGap() {}
 
     /** Their names, and the change of those who have delivered this period and the one before. Empty if all or none have delivered. */
-    public static List<Message> of(OverviewTable table, LocalDate period) {
+    static List<Message> of(OverviewTable table, LocalDate period) {
         List<String> absent = table.senders(period, Status.MISSING, Status.AWAITED, Status.EXCUSED);
         List<String> present = table.senders().stream()
                 .filter(sender -> table.totals().of(sender, period).delivered())

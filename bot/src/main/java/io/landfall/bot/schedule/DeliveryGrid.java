@@ -34,6 +34,7 @@ public final class DeliveryGrid {
     private final SenderTotals totals;
     private final Set<SenderTotals.Key> excused;
     private final Instant now;
+    private final Optional<LocalDate> lastDelivered;
     private final NavigableSet<LocalDate> owed = new TreeSet<>(Comparator.reverseOrder());
 
     /** What became of a sender's file for a period. */
@@ -71,6 +72,7 @@ public final class DeliveryGrid {
                 owed.add(key.period());
             }
         });
+        this.lastDelivered = owed.stream().findFirst();
         if (!expected.isEmpty()) {
             if (!owed.isEmpty()) {
                 LocalDate oldest = owed.last();
@@ -146,9 +148,9 @@ public final class DeliveryGrid {
                 .toList();
     }
 
-    /** The period that is being collected: the newest one that is owed. */
-    public Optional<LocalDate> current() {
-        return owed.stream().findFirst();
+    /** The newest period that has begun, and that anyone has delivered for. */
+    public Optional<LocalDate> lastDelivered() {
+        return lastDelivered;
     }
 
     /** Of a sender's file for a period. */

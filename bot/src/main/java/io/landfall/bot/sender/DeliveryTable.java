@@ -178,9 +178,9 @@ public final class DeliveryTable {
         return isNearer ? after : grid.rules().on(after.from().minusDays(1));
     }
 
-    /** The periods that are shown, the newest first. */
+    /** The periods that are shown, the oldest first. */
     public List<LocalDate> periods() {
-        return periods.subList(0, Math.min(MAX_PERIODS, periods.size()));
+        return periods.stream().limit(MAX_PERIODS).sorted().toList();
     }
 
     /** Whether there are earlier ones. */

@@ -373,6 +373,12 @@ for (const kind of ["dragover", "dragleave", "drop"]) {
   });
 }
 
+// On a narrow screen, a table of periods opens at the one that matters.
+for (const head of document.querySelectorAll("[data-in-view]")) {
+  const frame = head.closest(".wide");
+  frame.scrollLeft = head.offsetLeft + head.offsetWidth - frame.clientWidth;
+}
+
 showTimes(document);
 loadParts();
 look();

@@ -113,7 +113,7 @@ final class OfficesTrial {
         assertThat(cell("Центральный", 4)).isEqualTo("78 059,75 39 строк");
         assertThat(cell("Центральный", 5)).isEqualTo("66 609,00 36 строк");
         assertThat(cell("Западный", 4)).isEqualTo("46 507,50 30 строк");
-        assertThat(cell("Западный", 5)).isEqualTo("нет файла");
+        assertThat(cell("Западный", 5)).isEqualTo("нет файла 0 строк");
         assertThat(published.ask(
                         "SELECT concat_ws(' ', count(DISTINCT nakladnaya), count(*), sum(summa)) FROM otgruzki"))
                 .endsWith("\n105 105 191176.25\n");
@@ -125,7 +125,8 @@ final class OfficesTrial {
     }
 
     private String cell(String sender, int month) {
-        return words(browser.await("[data-key='sender " + sender + "'] [data-period='2025-0" + month + "-01']"));
+        WebElement cell = browser.await("[data-key='sender " + sender + "'] [data-period='2025-0" + month + "-01']");
+        return words(cell) + " " + cell.getDomAttribute("title");
     }
 
     static String words(WebElement element) {
