@@ -1,15 +1,15 @@
 @import io.landfall.bot.file.DigestFiles
 @import io.landfall.bot.text.Texts
 @param Texts texts
-@param DigestFiles files
+@param DigestFiles.Progress progress
 @param String title
+!{DigestFiles files = progress.files();}
 <div class="message backlog" data-key="backlog ${files.key()}">
   <label>
-    <span><b><bdi>${title}</bdi></b>: ${texts.get("digest.progress", files.done(), files.all())}</span>
-    <progress max="${files.all()}" value="${files.done()}"></progress>
+    <span><b><bdi>${title}</bdi></b>: ${texts.get("digest.progress", progress.done(), files.all())}</span>
+    <progress max="${files.all()}" value="${progress.done()}"></progress>
   </label>
   <small>
-    <span>${texts.get("digest.rows", files.rowsStored(), files.rowsRejected())}</span>
     <%-- Files that waited for the contract count as needing attention until they are taken. --%>
     !{long attention = files.attention() - files.waiting();}
     @if(attention > 0)

@@ -13,7 +13,7 @@
 @param Person person
 @param List<FileView> files
 @param FileList list
-@param List<DigestFiles> backlogs
+@param List<DigestFiles.Progress> backlogs
 @param Map<String, Boolean> dismissals
 @param Map<FileGroup, Integer> counts
 @param Map<String, String> arrived
@@ -26,8 +26,8 @@
     <h1 class="hidden">${texts.get("files")}</h1>
   @endif
   @template.upload(texts = texts, person = person, datasets = datasets, chosen = list.dataset())
-  @for(DigestFiles backlog : backlogs)
-    @template.backlog(texts = texts, files = backlog, title = datasets.title(backlog.dataset()))
+  @for(var backlog : backlogs)
+    @template.backlog(texts = texts, progress = backlog, title = datasets.title(backlog.files().dataset()))
   @endfor
   <div class="filter">
     <nav class="groups" aria-label="${texts.get("groups")}">

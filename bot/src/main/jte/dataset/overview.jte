@@ -15,7 +15,7 @@
 @param Optional<RunChoice> runs
 @param Optional<KeptTotals.Known> known
 @param Needs needs
-@param List<DigestFiles> backlogs
+@param List<DigestFiles.Progress> backlogs
 @template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("overview.css", "picture.js", "picture.css", "campaign.js", "campaign.css"), content = @`
   @template.dataset.tabs(texts = texts, dataset = contract.dataset(), title = contract.title(), current = "overview")
   !{boolean hasTotals = runs.isEmpty(); var shown = needs.table().filter(any -> hasTotals); String home = "/datasets/" + contract.dataset();}
@@ -35,8 +35,8 @@
     </div>
   @endif
   @if(known.isPresent())@template.dataset.lag(texts, known.get())@endif
-  @for(DigestFiles backlog : backlogs)
-    @template.backlog(texts = texts, files = backlog, title = contract.title())
+  @for(var backlog : backlogs)
+    @template.backlog(texts = texts, progress = backlog, title = contract.title())
   @endfor
   <p class="links" id="to-senders">
     @if(needs.count() > 0)<a class="to-decide" href="#needs">${texts.get("home.decisions", needs.count())}</a>@endif

@@ -14,7 +14,7 @@
 @param List<String> proposals
 @param List<Card> cards
 @param List<FileState> working
-@param List<DigestFiles> backlogs
+@param List<DigestFiles.Progress> backlogs
 @param Datasets datasets
 @template.layout(texts = texts, person = person, title = texts.get("home.title"), assets = List.of("overview.css"), content = @`
   <div id="start" class="${isNew ? "invitation" : ""}">
@@ -34,8 +34,8 @@
     @endif
   </div>
   @template.deletion.undo(texts = texts, person = person, datasets = datasets)
-  @for(DigestFiles backlog : backlogs)
-    @template.backlog(texts = texts, files = backlog, title = datasets.title(backlog.dataset()))
+  @for(var backlog : backlogs)
+    @template.backlog(texts = texts, progress = backlog, title = datasets.title(backlog.files().dataset()))
   @endfor
   @if(backlogs.isEmpty() && !working.isEmpty())
     <p class="message" id="working"><a href="/files?show=working">${texts.get("group.WORKING")}</a>:

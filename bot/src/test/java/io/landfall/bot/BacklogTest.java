@@ -108,6 +108,35 @@ class BacklogTest {
     }
 
     @Test
+    void thePageFollowsTheHistoryWhileTheEventsLagBehind() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            take(offices.lone, FILES.subList(0, 12), file -> List.of(TestEvents.arrived(file)));
+            assertThat(offices.overview()).contains("0 of 12 files done");
+
+            commit(offices.lone, FILES.subList(0, 5));
+            assertThat(offices.overview()).contains("5 of 12 files done").doesNotContain("0 rows stored");
+
+            commit(offices.lone, FILES.subList(5, 12));
+            for (String path : List.of("/", "/files", Offices.PAGE + "/overview")) {
+                assertThat(offices.ask("GET", path, "").body())
+                        .contains(Offices.DATASET)
+                        .doesNotContain("files done", "id=\"working\"");
+            }
+        }
+    }
+
+    /** Without events, and without an update of the lists of files. */
+    private static void commit(LoneBot bot, List<FileRef> files) throws Exception {
+        for (FileRef file : files) {
+            bot.job
+                    .history(file.dataset())
+                    .seal(TestHistory.entry(file, "North", 1, bot.clock.instant())
+                            .build());
+        }
+        bot.bot.parts.histories.refresh(Offices.DATASET);
+    }
+
+    @Test
     @Tag("heavy")
     void hasOneProgressBarOnThePageWhileItLasts() throws Exception {
         try (Browser browser = Browser.start(folder.resolve("profile"), false);

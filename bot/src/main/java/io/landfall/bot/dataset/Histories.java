@@ -58,6 +58,11 @@ public final class Histories implements EventReaction {
         return Optional.ofNullable(followed.get(dataset)).flatMap(history -> history.read(reader));
     }
 
+    /** Whether the job has finished a generation. The lists of files may show that much later. */
+    public boolean hasSeen(FileRef file) {
+        return read(file.dataset(), state -> state.hasSeen(file)).orElse(false);
+    }
+
     /** As {@link #read}, after asking HDFS for news. */
     public <T> T readNewest(String dataset, Function<DatasetState, T> reader) throws IOException {
         refresh(dataset);

@@ -2,7 +2,9 @@ package io.landfall.bot.file;
 
 import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.contract.layout.FileRef;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -31,12 +33,16 @@ public record DigestFiles(
         long attention,
         long rowsStored,
         long rowsRejected) {
-    private static final String FILES = " from (select distinct on (file_id) file_key, name, stage, unusual, in_stored,"
-            + " in_working, in_attention, rows_stored, rows_quarantined from first_seen join landed_file using (file_key)"
-            + " where digest_key = ? and stage not in ('WENT_ON', 'WAIT_ENDED') order by file_id, seq desc) files";
+    private static final String FILES =
+            " from (select distinct on (file_id) file_id, file_key, name, stage, unusual, in_stored,"
+                    + " in_working, in_attention, rows_stored, rows_quarantined from first_seen join landed_file using (file_key)"
+                    + " where digest_key = ? and stage not in ('WENT_ON', 'WAIT_ENDED') order by file_id, seq desc) files";
 
     /** Failures of one reason. */
     public record Failures(long count, FileState first) {}
+
+    /** A backlog on the page. Its files are done when the history has them, from which the totals come too. */
+    public record Progress(DigestFiles files, long done) {}
 
     /** Counts the files of a backlog. */
     public static DigestFiles read(Transaction transaction, String key, String dataset) {
@@ -72,7 +78,8 @@ public record DigestFiles(
     }
 
     /** The backlogs of some datasets that have files on their way, the oldest first. */
-    public static List<DigestFiles> inProgress(Transaction transaction, Predicate<String> datasets) {
+    public static List<Progress> inProgress(
+            Transaction transaction, Predicate<String> datasets, Predicate<FileRef> isDone) {
         record Busy(String key, String dataset) {}
         return transaction
                 .query(
@@ -82,8 +89,17 @@ public record DigestFiles(
                 .stream()
                 .filter(busy -> datasets.test(busy.dataset()))
                 .map(busy -> read(transaction, busy.key(), busy.dataset()))
-                .filter(files -> files.working() > 0)
+                .flatMap(files -> files.progress(transaction, isDone).stream())
                 .toList();
+    }
+
+    private Optional<Progress> progress(Transaction transaction, Predicate<FileRef> isDone) {
+        List<FileRef> listed = transaction.query(
+                "select file_id, split_part(file_key, '-g', 2)::int, name" + FILES + " where in_working",
+                row -> new FileRef(dataset, row.getString(1), row.getInt(2), row.getString(3)),
+                key);
+        long left = listed.stream().filter(isDone.negate()).count();
+        return left == 0 ? Optional.empty() : Optional.of(new Progress(this, all - waiting - left));
     }
 
     /** Those that have come to an end, or to a question. */

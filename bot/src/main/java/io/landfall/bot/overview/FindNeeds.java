@@ -36,6 +36,10 @@ public final class FindNeeds {
         this.attention = new Attention(datasets);
     }
 
+    Histories histories() {
+        return histories;
+    }
+
     Needs of(Transaction transaction, String dataset, Optional<OverviewTable> table) {
         List<String> senders = datasets.senders(dataset).names();
         int count = attention.count(transaction, dataset);
@@ -59,7 +63,8 @@ public final class FindNeeds {
         Map<String, FileView> bySubject = new LinkedHashMap<>();
         attention.first(transaction, dataset, MAX_READ).forEach(file -> bySubject.putIfAbsent(subject(file), file));
         return bySubject.values().stream()
-                .sorted(Needs.BY_EFFECT).limit(MAX_LISTED)
+                .sorted(Needs.BY_EFFECT)
+                .limit(MAX_LISTED)
                 .map(file -> decision(transaction, file))
                 .toList();
     }

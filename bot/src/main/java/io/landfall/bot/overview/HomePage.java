@@ -129,14 +129,19 @@ public final class HomePage implements WebFeature {
                         "working",
                         working(person),
                         "backlogs",
-                        database.inTransaction(transaction -> DigestFiles.inProgress(transaction, person::sees)),
+                        database.inTransaction(transaction ->
+                                DigestFiles.inProgress(transaction, person::sees, needs.histories()::hasSeen)),
                         "datasets",
                         datasets));
     }
 
     private List<FileState> working(Person person) {
         List<String> own = person.seesAll() ? List.of() : person.datasets();
-        return database.inTransaction(transaction -> files.newest(transaction, FileGroup.WORKING, own, 0, MAX_WORKING));
+        return database
+                .inTransaction(transaction -> files.newest(transaction, FileGroup.WORKING, own, 0, MAX_WORKING))
+                .stream()
+                .filter(state -> !needs.histories().hasSeen(state.file()))
+                .toList();
     }
 
     private Card card(String dataset, int count, boolean isPaused) {
@@ -149,7 +154,12 @@ public final class HomePage implements WebFeature {
                         transaction,
                         dataset,
                         totals.flatMap(known -> overviews.table(
-                                transaction, contract.orElseThrow(), known, column, Optional.empty(), Optional.empty()))),
+                                transaction,
+                                contract.orElseThrow(),
+                                known,
+                                column,
+                                Optional.empty(),
+                                Optional.empty()))),
                 totals,
                 contract.filter(Datasets::hasRuns).isPresent(),
                 isPaused,

@@ -64,7 +64,7 @@ public final class OverviewPages implements WebFeature {
                 "known",
                 known,
                 "backlogs",
-                DigestFiles.inProgress(transaction, contract.dataset()::equals),
+                DigestFiles.inProgress(transaction, contract.dataset()::equals, needs.histories()::hasSeen),
                 "needs",
                 needs.of(
                         transaction,

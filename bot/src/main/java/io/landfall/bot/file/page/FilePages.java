@@ -151,7 +151,9 @@ public final class FilePages implements WebFeature {
                         new FileList(group, dataset, from, page.size() > PAGE ? from + PAGE : 0),
                         "backlogs",
                         database.inTransaction(transaction -> DigestFiles.inProgress(
-                                transaction, name -> person.sees(name) && (dataset.isEmpty() || dataset.equals(name)))),
+                                transaction,
+                                name -> person.sees(name) && (dataset.isEmpty() || dataset.equals(name)),
+                                histories::hasSeen)),
                         "dismissals",
                         database.inTransaction(transaction -> Attention.dismissals(
                                 transaction, page.stream().map(FileView::file).toList())),
