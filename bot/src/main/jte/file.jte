@@ -73,24 +73,29 @@
   @if(successor.isEmpty())
     @template.editor.hints(texts = texts, file = file)
   @endif
-  @if(file.known().hasSheet() && asked.filter(question -> !question.isDoubt()).isEmpty())
-    @template.sheet.offer(texts, file.file(), "file")
-  @endif
   @template.options(texts = texts, file = file, options = options)
-  @if(file.rows().read() > 0)
-    !{String rows = "/datasets/" + file.file().dataset() + "/rows?version=" + file.stored().key();}
-    <dl class="numbers">
-      <div><dt>${texts.get("read")}</dt><dd>${texts.number(file.rows().read())}</dd></div>
-      <div><dt>${texts.get("stored")}</dt><dd><a href="${file.counts() ? rows : null}">${texts.number(file.rows().stored())}</a></dd></div>
-      <div class="${file.rows().quarantined() > 0 ? "partly" : ""}"><dt>${texts.get("rejected")}</dt><dd><a href="${file.counts() && file.rows().quarantined() > 0 ? rows + "&show=rejected" : null}">${texts.number(file.rows().quarantined())}</a></dd></div>
-      @if(file.rows().skipped() > 0)
-        <div><dt>${texts.get("skipped")}</dt><dd>${texts.number(file.rows().skipped())}</dd></div>
-      @endif
-    </dl>
-  @endif
-  @if(file.counts())
-    @template.checks(texts = texts, checks = options.checks(), hasReasonsAbove = asked.isEmpty() && file.known().needsConfirmation())
-  @endif
+  <%-- A run shows its report and chart before how it was read. --%>
+  !{boolean isCharted = file.runVerdict().isPresent() && file.counts() && file.rows().stored() > 0;}
+  !{gg.jte.Content reading = @`
+    @if(file.rows().read() > 0)
+      !{String rows = "/datasets/" + file.file().dataset() + "/rows?version=" + file.stored().key();}
+      <dl class="numbers">
+        <div><dt>${texts.get("read")}</dt><dd>${texts.number(file.rows().read())}</dd></div>
+        <div><dt>${texts.get("stored")}</dt><dd><a href="${file.counts() ? rows : null}">${texts.number(file.rows().stored())}</a></dd></div>
+        <div class="${file.rows().quarantined() > 0 ? "partly" : ""}"><dt>${texts.get("rejected")}</dt><dd><a href="${file.counts() && file.rows().quarantined() > 0 ? rows + "&show=rejected" : null}">${texts.number(file.rows().quarantined())}</a></dd></div>
+        @if(file.rows().skipped() > 0)
+          <div><dt>${texts.get("skipped")}</dt><dd>${texts.number(file.rows().skipped())}</dd></div>
+        @endif
+      </dl>
+    @endif
+    @if(file.counts())
+      @template.checks(texts = texts, checks = options.checks(), hasReasonsAbove = asked.isEmpty() && file.known().needsConfirmation())
+    @endif
+    @if(file.known().hasSheet() && asked.filter(question -> !question.isDoubt()).isEmpty())
+      @template.sheet.offer(texts, file.file(), "file")
+    @endif
+  `;}
+  @if(!isCharted)${reading}@endif
   @if(!file.rejects().isEmpty())
     <h2>${texts.get("why-rejected")}</h2>
     @if(generations.stream().filter(FileView::counts).limit(1).anyMatch(newest -> newest.file().equals(file.file())) || file.hasTooManyRejects())
@@ -130,6 +135,7 @@
   @endif
   @if(file.counts() && file.rows().stored() > 0)
     @template.picture.section(texts = texts, dataset = file.file().dataset(), file = file.stored().key(), isRun = file.runVerdict().isPresent())
+    @if(isCharted)${reading}@endif
     <section data-load="/rows/${file.file().dataset()}/${file.stored().fileId()}/${file.stored().generation()}">
       <h2>${texts.get("rows.first")}</h2>
       <p><a href="/rows/${file.file().dataset()}/${file.stored().fileId()}/${file.stored().generation()}">${texts.get("show")}</a></p>

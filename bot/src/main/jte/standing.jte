@@ -9,7 +9,7 @@
 <span class="state">${file.label(texts)}</span>
 @if(file.counts() && file.runVerdict().isPresent())
   @template.campaign.verdict(texts = texts, verdict = file.runVerdict().get().verdict())
-  @if(!file.runVerdict().get().reasons().isEmpty())<small><bdi>${texts.said(file.verdictFor(texts).reasons())}</bdi></small>@endif
+  @for(var reason : file.verdictFor(texts).eachReason())<small><bdi>${texts.said(reason)}</bdi></small> @endfor
 @endif
 @if(file.counts() && file.isOutdated())<small><a href="/datasets/${file.file().dataset()}">${texts.get("campaign.outdated")}</a></small>@endif
 @if(file.state() == ShownState.WAITING)

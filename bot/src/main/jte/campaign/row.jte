@@ -17,7 +17,7 @@
 <tr data-key="${run.version().id()}">
   <th scope="row"><div><input type="checkbox" name="run" value="${run.version().id()}" aria-label="${run.name()}"><a href="${run.address()}"><bdi>${run.name()}</bdi></a></div></th>
   <td class="judged">@template.campaign.verdict(texts, run.verdict().verdict())
-    @if(!run.verdict().reasons().isEmpty())<small><bdi>${texts.said(run.verdict().labelled(readings.contract(), texts.language()).reasons())}</bdi></small>@endif
+    @for(var reason : run.verdict().labelled(readings.contract(), texts.language()).eachReason())<small><bdi>${texts.said(reason)}</bdi></small> @endfor
     @if(run.shortness().isPresent())<small class="older">${texts.said(run.shortness().get())}</small>@endif
     @if(run.isOutdated())<small class="older">${texts.get(isWorking ? "campaign.working" : "campaign.outdated")}</small>@endif
     @if(run.isStuck() && !isWorking)<small><a href="${run.newestAddress()}">${texts.get("campaign.stuck")}</a></small>@endif

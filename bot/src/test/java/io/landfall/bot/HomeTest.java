@@ -2,12 +2,13 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.ledger.RowCounts;
-import io.landfall.contract.ledger.RangeResult;
-import java.util.Map;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.verdict.RunVerdict;
+import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.RangeResult;
+import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import java.net.URLEncoder;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -145,6 +147,17 @@ class HomeTest {
         }
         assertThat(page("/datasets/climate-hourly/files")).doesNotContain("a.csv");
         assertThat(words("/")).contains("not in the totals: 4 of 2,922");
+    }
+
+    @Test
+    void listsTheReasonsOfAVerdictOneByOne() throws Exception {
+        FileRef file = TestEvents.file("run.csv");
+        Message reasons = Message.all(List.of(Message.text("<hot>; wet"), Message.text("loud")));
+        offices.lone.take(TestEvents.judged(file, new RunVerdict(Verdict.FAIL, 2, reasons)));
+
+        assertThat(page("/files/" + file.key()))
+                .contains(
+                        "Verdict: fail, 2 exceedances", "<li><bdi>&lt;hot&gt;; wet</bdi></li><li><bdi>loud</bdi></li>");
     }
 
     @Test

@@ -52,6 +52,13 @@ public record RunVerdict(Verdict verdict, long exceedances, Message reasons) {
         return new RunVerdict(verdict, exceedances, reasons.mapTexts(text -> labels.getOrDefault(text, text)));
     }
 
+    /** The reasons one by one. */
+    public List<Message> eachReason() {
+        return reasons.values().get("messages") instanceof List<?> all
+                ? all.stream().map(Message.class::cast).toList()
+                : reasons.ifAny().stream().toList();
+    }
+
     /** The note: a sentence that begins with "Verdict:". */
     public Message note() {
         return switch (verdict) {
