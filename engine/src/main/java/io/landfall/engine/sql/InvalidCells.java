@@ -78,7 +78,8 @@ final class InvalidCells {
     private Row read(SliceBatch batch, RejectedRow rejected) {
         RangeContext context = batch.context();
         int row = (int) (rejected.row() - batch.firstRow());
-        boolean isLast = rejected.row() == request.rows() || request.members().contains(rejected.row() + 1);
+        boolean isLast = rejected.row() == request.rows()
+                || request.members().stream().anyMatch(next -> next.firstRow() == rejected.row() + 1);
         boolean isCut = isLast && !batch.isMalformed(row) && batch.fieldCount(row) < context.fields();
         if (rejected.column().isEmpty() && !isCut) {
             return new Row(rejected.row(), false, wanted, Map.of());

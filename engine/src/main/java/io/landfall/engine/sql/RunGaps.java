@@ -37,13 +37,15 @@ final class RunGaps {
 
     private final SqlEngine engine;
     private final Placeholders placeholders;
+    private final List<SqlRequest.Member> members;
 
     /** The tables of gaps, by the condition of the rows that have a reading. Complete channels share one. */
     private final Map<String, String> tables = new HashMap<>();
 
-    private RunGaps(SqlEngine engine, Placeholders placeholders) {
+    private RunGaps(SqlEngine engine, Placeholders placeholders, List<SqlRequest.Member> members) {
         this.engine = engine;
         this.placeholders = placeholders;
+        this.members = members;
     }
 
     /**
@@ -51,14 +53,16 @@ final class RunGaps {
      *
      * @param stored a table with {@code _row} and {@code _seconds}
      * @param all has the {@code _row} of rejected rows, too. Rows without a time at an edge lengthen the run by a mean interval each
-     * @param members the rows at which a further file of a zip begins, which may have other channels for the same times
+     * @param members may have other channels for the same times. The first row of each is its {@code _member}
      * @param scope may be that of a table, whose rows have no rate, and so no clock and no gaps
      */
-    static RunGaps of(SqlEngine engine, String stored, String all, List<Long> members, Scope scope)
+    static RunGaps of(SqlEngine engine, String stored, String all, List<SqlRequest.Member> members, Scope scope)
             throws SQLException {
-        String member = members.isEmpty() ? "0" : "len(list_filter(" + members + ", lambda _first: _first <= _row))";
+        List<Long> starts = members.stream().map(SqlRequest.Member::firstRow).toList();
+        String member =
+                starts.size() < 2 ? "0" : "list_max(list_filter(" + starts + ", lambda _first: _first <= _row))";
         String rows = "(SELECT *, " + member + " AS _member FROM " + stored + ")";
-        String order = " OVER (" + (members.isEmpty() ? "" : "PARTITION BY _member") + " ORDER BY _row)";
+        String order = " OVER (" + (starts.size() < 2 ? "" : "PARTITION BY _member") + " ORDER BY _row)";
         String steps = "(SELECT *, lag(_seconds IGNORE NULLS)" + order + " - _seconds AS _back FROM " + rows + ")";
         long restarts = scope.isRecording() ? engine.number("SELECT count(*) FROM " + steps + " WHERE _back > 1") : 0;
         String clock = scope.isRecording() ? "_seconds" : "NULL::DOUBLE";
@@ -73,7 +77,7 @@ final class RunGaps {
                 FROM (SELECT min(_clock) AS _start, max(_clock) AS _end, min(_row) AS _first, max(_row) AS _last,
                     (_end - _start) / greatest(_last - _first, 1) AS _mean FROM %2$s WHERE isfinite(_clock))
                 """.formatted(SPAN, ROWS, all));
-        return new RunGaps(engine, scope.placeholders());
+        return new RunGaps(engine, scope.placeholders(), members);
     }
 
     /** Whether time passes in the run. Otherwise it has no gaps. */
@@ -98,11 +102,15 @@ final class RunGaps {
 
     /** Files of a zip that have a channel for the same times do not fill each other's gaps. Each has its own, within its own time. */
     private List<String> inMembers(String column, String isRead) throws SQLException {
+        List<Long> having = members.stream()
+                .filter(member -> member.columns().contains(column))
+                .map(SqlRequest.Member::firstRow)
+                .toList();
         String overlapping = """
                 WITH m AS (SELECT _member, min(_clock) AS _start, max(_clock) AS _end FROM %s WHERE isfinite(_clock)
-                  GROUP BY _member HAVING count(%s) > 0)
+                  GROUP BY _member HAVING count(%s) > 0 OR list_contains(%s, _member))
                 FROM m SEMI JOIN m o ON m._member <> o._member AND m._start < o._end AND o._start < m._end
-                """.formatted(ROWS, Terms.name(column));
+                """.formatted(ROWS, Terms.name(column), having);
         List<String> found = new ArrayList<>();
         for (List<String> member : engine.texts(overlapping)) {
             String span =

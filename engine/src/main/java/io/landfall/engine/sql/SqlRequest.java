@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param firstRows number of the first row of each of its ranges
  * @param rows how many rows it has, good or bad
  * @param invalidRows how many of them were rejected before the SQL
- * @param members number of the first row of each file of a zip, from the second on
+ * @param members the files of a zip, or the file itself
  * @param parameters values of its companions, by {@code <companion>.<key>}
  * @param others rows of the other datasets that it reads, by dataset
  * @param memory bytes that the engine may take
@@ -34,13 +34,16 @@ record SqlRequest(
         List<Long> firstRows,
         long rows,
         long invalidRows,
-        List<Long> members,
+        List<Member> members,
         Map<String, String> parameters,
         Map<String, Others> others,
         long memory,
         boolean isCheck,
         Scope scope,
         Optional<String> preview) {
+    /** A file of a zip, with the columns that it has, filled or not. */
+    record Member(long firstRow, List<String> columns) {}
+
     /**
      * Rows of another dataset.
      *

@@ -41,12 +41,23 @@ public record TypedFile(
     }
 
     /** See {@link SqlRequest#members}. */
-    List<Long> members() {
+    List<SqlRequest.Member> members() {
         List<RecordRange> ranges = landed.ranges();
-        return IntStream.range(1, ranges.size())
-                .filter(index ->
-                        ranges.get(index).entry() != ranges.get(index - 1).entry())
-                .mapToObj(index -> ranges.get(index).firstRow())
+        return IntStream.range(0, ranges.size())
+                .filter(index -> index == 0
+                        || ranges.get(index).entry() != ranges.get(index - 1).entry())
+                .mapToObj(index -> new SqlRequest.Member(ranges.get(index).firstRow(), columnsOf(ranges.get(index))))
+                .toList();
+    }
+
+    /** Without a layout, all files of a zip have the declared columns. */
+    private List<String> columnsOf(RecordRange range) {
+        return landed.layout()
+                .map(layout ->
+                        IntStream.of(layout.tables().get(range.entry()).fields().columnOfField()))
+                .orElse(IntStream.range(0, contract.columns().size()))
+                .filter(column -> column >= 0)
+                .mapToObj(column -> contract.columns().get(column).name())
                 .toList();
     }
 

@@ -179,6 +179,12 @@ class CoverageTest {
                 .containsExactly("pass|1.0|0.0|1.0|0.0", "pass|60.0|49.0|1.0|0.0");
     }
 
+    @Test
+    void aChannelThatIsEmptyInOneFileOfAZipIsNotCoveredByAnother() throws Exception {
+        assertThat(zipped(lines(0, 100, t -> "1,1"), lines(0, 100, t -> ",2")))
+                .containsExactly("not judged|1.0|0.0|0.0|100.0", "pass|2.0|0.0|1.0|0.0");
+    }
+
     private static List<String> zipped(String first, String second) throws IOException {
         DatasetContract contract = Reading.contract(
                 COLUMNS,

@@ -160,7 +160,12 @@ final class Columns {
 
     private Term mended(Spikes spikes) {
         read(spikes.column());
-        String rows = SpikeSql.of(Stages.ROWS, spikes.column(), spikes.jump(), spikes.rows());
+        String rows = SpikeSql.of(
+                Stages.ROWS,
+                spikes.column(),
+                spikes.jump(),
+                spikes.rows(),
+                file.scope().placeholders());
         return stages.add(new Term(Terms.name(spikes.column()), Term.DOUBLE), "(" + rows + ")", spikes.column());
     }
 

@@ -65,9 +65,15 @@ class RecordingStepsTest {
             DOUBLE       | 6.1, 6.1, 16.1, 6.1, 6.1      | 6.1 6.1 16.1 6.1 6.1
             DOUBLE       | 0, 100                        | 0.0 100.0
             DOUBLE       | NULL, NULL                    | null null
+            BIGINT       | 1, 1, -9999, NULL, 2, 2       | 1.0 1.0 1.5 null 2.0 2.0
+            DOUBLE       | -9999, -9999, 60, -9999       | 60.0 60.0 60.0 60.0
+            DOUBLE       | 1, 1, 1, 90, -9999, -9999, -9999, -9999 | 1.0 1.0 1.0 1.0 -9999.0 -9999.0 -9999.0 -9999.0
             """)
     void mendsSpikesWithoutRounding(String type, String values, String mended) throws SQLException {
-        assertThat(values("x", SpikeSql.of(column(values, type), "x", 10, 7))).isEqualTo(mended);
+        assertThat(values(
+                        "x",
+                        SpikeSql.of(column(values, type), "x", 10, 7, new Placeholders(List.of(-9999.0), List.of()))))
+                .isEqualTo(mended);
     }
 
     @Test
@@ -91,7 +97,7 @@ class RecordingStepsTest {
         });
 
         String rows = column(each(",", row -> row % 3 > 0 ? "NULL" : readings[row / 3]), "BIGINT");
-        assertThat(values("x", SpikeSql.of(rows, "x", 25, 9)))
+        assertThat(values("x", SpikeSql.of(rows, "x", 25, 9, Placeholders.NONE)))
                 .isEqualTo(expected)
                 .contains(".5");
     }
