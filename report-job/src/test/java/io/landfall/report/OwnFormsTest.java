@@ -242,6 +242,7 @@ class OwnFormsTest {
     @Test
     void fillsFootnotesAndWarnsAboveTheForm() throws IOException {
         TestRuns runs = new TestRuns(folder);
+        runs.rejectARow();
         run(runs);
         runs.claim("b.csv");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -257,6 +258,7 @@ class OwnFormsTest {
 
         assertThat(DocumentTexts.docx(report))
                 .endsWith("Signed")
+                .anyMatch(line -> line.contains("rejected") && line.contains("a.csv"))
                 .anyMatch(line -> line.endsWith("lacks their verdicts: b.csv."));
         try (XWPFDocument filled = new XWPFDocument(Files.newInputStream(report))) {
             assertThat(filled.getFootnotes().get(0).getParagraphs().get(0).getText())

@@ -38,6 +38,7 @@ final class TestRuns {
     private final Path folder;
     private final TestWarehouse warehouse;
     private String sha256 = "";
+    private int rejected;
     private boolean hasCoverage = true;
     private final List<LedgerEntry> entries = new ArrayList<>();
 
@@ -62,6 +63,11 @@ final class TestRuns {
     /** The next runs have the tables of 1.2. */
     void omitCoverage() {
         hasCoverage = false;
+    }
+
+    /** The next runs have a rejected row. */
+    void rejectARow() {
+        rejected = 1;
     }
 
     /** Writes a history in which the sealed runs last so many seconds. */
@@ -131,7 +137,7 @@ final class TestRuns {
         entries.add(LedgerEntry.of(UnitRef.of(file), file)
                 .time(LedgerEntry.SEALED, Instant.parse("2026-09-01T00:00:00Z"))
                 .contract("1.0.0", sha256)
-                .ranges(List.of(new RangeResult(0, 0, 1, new RowCounts(1, 1, 0, 0), Map.of(), parts)))
+                .ranges(List.of(new RangeResult(0, 0, 1, new RowCounts(1 + rejected, 1, rejected, 0), Map.of(), parts)))
                 .companions(List.of(), parameters)
                 .codedNotes(List.of(notes))
                 .build());

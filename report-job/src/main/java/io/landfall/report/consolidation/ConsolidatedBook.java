@@ -71,10 +71,15 @@ final class ConsolidatedBook {
      * Adds a sheet.
      *
      * @param totals by line and by the formula of the column
+     * @param warnings stand between the table and the signatures
      * @param notes stand below the form
      */
     void add(
-            String name, Map<CellAddress, String> texts, BiFunction<String, String, Value> totals, List<String> notes) {
+            String name,
+            Map<CellAddress, String> texts,
+            BiFunction<String, String, Value> totals,
+            List<String> warnings,
+            String... notes) {
         XSSFSheet sheet = workbook.createSheet(unused(name));
         copyGrid(sheet);
         setUpPage(sheet);
@@ -85,9 +90,15 @@ final class ConsolidatedBook {
         List<Message> ofCells = new FigureCells(design, scales, sheet, totals).write();
         design.figures().keySet().forEach(column -> fit(sheet, column));
         design.lines().keySet().forEach(row -> sheet.getRow(row).forEach(ConsolidatedBook::fitLabel));
-        sheet.createRow(area.getLastRow() + 1);
-        notes.forEach(text -> note(sheet, text));
-        ofCells.forEach(text -> note(sheet, text.in(language)));
+        List<String> doubts = new ArrayList<>(warnings);
+        ofCells.forEach(text -> doubts.add(text.in(language)));
+        int first = design.signature();
+        if (!doubts.isEmpty() && first <= area.getLastRow()) {
+            sheet.shiftRows(first, area.getLastRow(), doubts.size() + 1, true, false);
+        }
+        IntStream.range(0, doubts.size()).forEach(i -> note(sheet, first + i, doubts.get(i)));
+        sheet.createRow(sheet.getLastRowNum() + 1);
+        List.of(notes).forEach(text -> note(sheet, sheet.getLastRowNum() + 1, text));
         sheet.forEach(this::fitHeight);
     }
 
@@ -259,8 +270,8 @@ final class ConsolidatedBook {
                 .sum();
     }
 
-    private void note(Sheet sheet, String text) {
-        Row row = sheet.createRow(sheet.getLastRowNum() + 1);
+    private void note(Sheet sheet, int index, String text) {
+        Row row = sheet.createRow(index);
         row.createCell(0).setCellStyle(note);
         text(row.getCell(0), text);
         sheet.addMergedRegionUnsafe(new CellRangeAddress(row.getRowNum(), row.getRowNum(), 0, area.getLastColumn()));

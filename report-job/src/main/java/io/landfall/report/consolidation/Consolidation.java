@@ -162,7 +162,12 @@ public final class Consolidation {
         List<String> senders = totals.senders();
         List<String> remarks = remarks();
         ConsolidatedBook book = new ConsolidatedBook(design, totals::scale, source.language());
-        book.add(in(Message.of("consolidated.sheet")), texts.ofAll(), totals::ofAll, notes(senders, remarks.stream()));
+        book.add(
+                in(Message.of("consolidated.sheet")),
+                texts.ofAll(),
+                totals::ofAll,
+                warnings(remarks.stream()),
+                notes(senders));
         for (String sender : senders) {
             List<String> names = Stream.concat(
                             Stream.of(name(sender)),
@@ -174,21 +179,23 @@ public final class Consolidation {
                     name(sender),
                     texts.of(name(sender)),
                     (line, figure) -> totals.of(sender, line, figure),
-                    notes(
-                            List.of(),
-                            remarks.stream().filter(remark -> names.stream().anyMatch(remark::contains))));
+                    warnings(remarks.stream().filter(remark -> names.stream().anyMatch(remark::contains))),
+                    notes(List.of()));
         }
         return book.finish(title);
     }
 
-    private List<String> notes(List<String> senders, Stream<String> remarks) {
+    private String[] notes(List<String> senders) {
         List<Message> notes = new ArrayList<>();
         days.ifPresent(period -> notes.add(Message.of("consolidated.period").with("days", PeriodText.ends(period))));
         if (!senders.isEmpty()) {
             notes.add(Message.of("consolidated.senders").with("count", senders.size()));
         }
-        notes.addAll(gaps);
-        return Stream.concat(notes.stream().map(this::in), remarks).toList();
+        return notes.stream().map(this::in).toArray(String[]::new);
+    }
+
+    private List<String> warnings(Stream<String> remarks) {
+        return Stream.concat(gaps.stream().map(this::in), remarks).toList();
     }
 
     private List<String> remarks() {

@@ -2,6 +2,7 @@ package io.landfall.report.consolidation;
 
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.util.CellAddress;
@@ -28,6 +29,16 @@ record Design(
 
     int lastRow() {
         return Math.max(lines.lastKey(), texts.lastKey().getRow());
+    }
+
+    /** The first row below the table in which people sign, or else the one after the last. Rows can be inserted above it. */
+    int signature() {
+        return IntStream.rangeClosed(lines.lastKey() + 1, lastRow())
+                .filter(row -> FormTitle.isSignature(Sheets.row(texts, row)))
+                .filter(row -> sheet.getMergedRegions().stream()
+                        .noneMatch(merged -> merged.containsRow(row - 1) && merged.containsRow(row)))
+                .findFirst()
+                .orElse(lastRow() + 1);
     }
 
     int lastColumn() {

@@ -91,9 +91,14 @@ final class FormTitle {
     String below(CellAddress at, String text) {
         String row = Sheets.row(form.texts(), at.getRow());
         String printed = printedBelow(at, text, row.contains("__"));
-        return row.matches("(?s)\\(.*|.*(__|" + OFFICE + ").*")
+        return row.startsWith("(") || isSignature(row)
                 ? NAME.matcher(printed).replaceAll("").replace("()", "")
                 : printed;
+    }
+
+    /** Whether a row names an office, or has a line to sign on. */
+    static boolean isSignature(String row) {
+        return row.matches("(?s).*(__|" + OFFICE + ").*");
     }
 
     private String printedBelow(CellAddress at, String text, boolean signs) {

@@ -103,6 +103,7 @@ final class MarkResults {
             Stream.of("outdated", "doubts")
                     .flatMap(column -> Message.text(String.valueOf(summary.value(0, column))).ifAny().stream())
                     .forEach(queries::addWarning);
+            queries.unreadRemarks().forEach(queries::addWarning);
         } else {
             queries.warnOfFiles();
         }

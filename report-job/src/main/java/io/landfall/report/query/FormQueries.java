@@ -242,6 +242,7 @@ public final class FormQueries implements Results {
         if (Stream.of("files", "rejects", "warnings").noneMatch(views::containsKey)) {
             new ReportRemarks(source, List.of()).rejected().ifPresent(unread::add);
         }
+        unread.removeAll(warnings);
         return unread;
     }
 

@@ -78,7 +78,7 @@ public final class WordReport implements AutoCloseable {
         Node first = body.getFirstChild();
         queries.warnings().forEach(warning -> body.insertBefore(report.paragraph(warning), first));
         report.remarks.addAll(queries.warnings());
-        report.remarks.addAll(remarks);
+        remarks.stream().filter(text -> !report.remarks.contains(text)).forEach(report.remarks::add);
         for (Message remark : queries.unreadRemarks()) {
             String text = remark.in(language);
             body.insertBefore(

@@ -147,7 +147,8 @@ class LentLayoutTest {
 
         assertThat(TestSheets.lines(report(sent(true, "North", FORM), Optional.empty()), 0))
                 .contains("All|60|43")
-                .last()
+                .endsWith("Accountant ____")
+                .element(8)
                 .asString()
                 .startsWith("B7: the total that was sent differs");
     }
