@@ -52,7 +52,7 @@ class ManualPagesTest {
             assertThat(PageFit.problems(browser, "manual-guide")).isEmpty();
 
             browser.await("header a", "Справка").click();
-            browser.await("article h1", title("../README.md"));
+            browser.await("article h1", title("../README.ru.md"));
             browser.screenshot("manual-contents");
             browser.await("article a[href$=recording]").click();
             browser.await("article h1", title("recording.ru.md"));
