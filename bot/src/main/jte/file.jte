@@ -103,7 +103,7 @@
     @endif
     <table>
       @for(FileView.Rejects rejects : file.rejects())
-        <tr><td class="number">${texts.number(rejects.rows())}</td><td><bdi>${rejects.column()}</bdi></td><td>${texts.name("rule", rejects.rule())}</td></tr>
+        <tr><td class="number">${texts.number(rejects.rows())}</td><td><bdi>${rejects.column()}</bdi></td><td>${texts.rule(rejects.rule())}</td></tr>
       @endfor
     </table>
     @if(!file.firstRejects().isEmpty())

@@ -78,7 +78,7 @@
     </ul>
   @endif
   <h2>${texts.get("proposal.rows")}@if(proposed.paths().size() > 1) <small><bdi>${proposed.source()}</bdi></small>@endif</h2>
-  @template.table(texts = texts, sample = proposed.sample(), titles = contract::titleOf)
+  @template.table(texts = texts, sample = proposed.sample(), titles = contract::titleOf, isFraction = contract.reading()::isFraction)
   <h2>${texts.get("columns")}</h2>
   @template.columns(texts = texts, values = form.values())
   @if(!proposed.edits().isEmpty() || (survey.isPresent() && !survey.get().matches().isEmpty()))

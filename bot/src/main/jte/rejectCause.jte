@@ -8,7 +8,7 @@
 @param Cause cause
 !{gg.jte.Content lasting = @`<label class="senders"><input type="checkbox" name="lasting" value="true"> ${texts.get("rejects.lasting")}</label>`;}
 <section class="cause" data-key="${cause.column()}:${cause.rule()}:${cause.proposals().size()}">
-  <h2>@if(!cause.title().isEmpty())<bdi>${cause.title()}</bdi> – @endif${texts.name("rule", cause.rule())}
+  <h2>@if(!cause.title().isEmpty())<bdi>${cause.title()}</bdi> – @endif${texts.rule(cause.rule())}
     <a href="${view.rowsOf(cause, Optional.empty())}">${texts.get("rejects.rows", cause.rows())}</a></h2>
   <p class="hint"><bdi>${texts.said(cause.example())}</bdi></p>
   @for(var proposal : cause.proposals())

@@ -1,10 +1,12 @@
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.ledger.TableSample
 @import java.util.List
+@import java.util.function.Predicate
 @import java.util.function.UnaryOperator
 @param Texts texts
 @param TableSample sample
 @param UnaryOperator<String> titles
+@param Predicate<String> isFraction
 <div class="wide" tabindex="0" role="region" aria-label="${texts.get("rows.first")}">
   <table class="sample">
     <thead>
@@ -16,7 +18,7 @@
       <tr class="profile">
         @for(TableSample.Column column : sample.columns())
           <td>
-            @if(!column.least().equals(column.most()))<span>${texts.cell(column.least())} … ${texts.cell(column.most())}</span>@endif
+            @if(!column.least().equals(column.most()))<span>${texts.cell(column.least(), isFraction.test(column.name()))} … ${texts.cell(column.most(), isFraction.test(column.name()))}</span>@endif
             @if(column.different() == 1)
               <span>${texts.get("rows.same")}</span>
             @elseif(column.different() > 0)
@@ -31,7 +33,7 @@
       @for(List<String> row : sample.rows())
         <tr>
           @for(int i = 0; i < row.size(); i++)
-            <td><bdi>${sample.columns().get(i).least().isEmpty() ? row.get(i) : texts.cell(row.get(i))}</bdi></td>
+            <td><bdi>${sample.columns().get(i).least().isEmpty() ? row.get(i) : texts.cell(row.get(i), isFraction.test(sample.columns().get(i).name()))}</bdi></td>
           @endfor
         </tr>
       @endfor

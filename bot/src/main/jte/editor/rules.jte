@@ -9,7 +9,7 @@
     <legend><b>${form.label(Attribute.RULES)}.</b> ${texts.get("proposal.rules")}</legend>
     <p class="switches">
       @for(JsonNode rule : form.values().of(Attribute.RULES).to())
-        <label><input type="checkbox" value="${rule.toString()}" checked><bdi>${rule.path("formula").asText()}</bdi></label>
+        <label><input type="checkbox" value="${rule.toString()}" checked><bdi>${texts.rule(rule.path("formula").asText())}</bdi></label>
       @endfor
     </p>
   </fieldset>

@@ -16,7 +16,7 @@
       <li data-key="${item.key()}" data-fields="${Json.text(item.fields())}">
         <div id="item-${id}">
           @if(!item.title().isEmpty())<b><bdi>${item.title()}</bdi></b>@endif
-          @if(!item.formula().isEmpty())<code>${item.formula()}</code>@endif
+          @if(!item.formula().isEmpty())<code>${texts.formula(item.formula())}</code>@endif
           @if(!item.words().isEmpty())<small><bdi>${item.words()}</bdi></small>@endif
         </div>
         <button id="change-${id}" data-open="${kind.word()}" aria-describedby="item-${id}">${texts.get("formulas.change")}</button>

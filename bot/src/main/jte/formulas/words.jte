@@ -9,7 +9,7 @@
     <h2>${texts.get("formulas.section." + kind.word())}</h2>
     <ul class="in-words">
       @for(ShownItems.Item item : items.of(kind))
-        <li><bdi>${item.title()}</bdi> <code>${item.formula()}</code> <small>${item.words()}</small></li>
+        <li><bdi>${item.title()}</bdi> <code>${texts.rule(item.formula())}</code> <small>${item.words()}</small></li>
       @endfor
     </ul>
   @endif

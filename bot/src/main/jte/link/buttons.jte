@@ -11,7 +11,7 @@
 @param Optional<Instant> madeAt
 @template.layout(texts = texts, person = person, title = sender, assets = List.of("link-buttons.css", "link-buttons.js"), content = @`
   <h2>${texts.get("link.title")}</h2>
-  <p>${texts.get("link.about")} @if(!isPublic)${texts.get("link.local")}@endif</p>
+  <p>${texts.get("link.about")} @if(!isPublic)${texts.get("link.local")} <a href="/manual/server/people">${texts.get("manual.how")}</a>@endif</p>
   <div id="new-link" class="message" data-keep="link" hidden>
     <label>${texts.get("link.once")} <textarea readonly></textarea></label>
     <button id="copy-link" class="main" data-copied="${texts.get("link.copied")}">${texts.get("link.copy")}</button>

@@ -27,7 +27,7 @@
   <form id="contact" class="panel" data-send="${home}/senders/contact">
     <input type="hidden" name="sender" value="${contact.sender()}">
     <label class="field">${texts.get("contact.email")} <input type="email" name="email" value="${contact.email()}" autocomplete="off"></label>
-    @if(!hasMail)<small>${texts.get("contact.no-mail")}</small>@endif
+    @if(!hasMail)<small>${texts.get("contact.no-mail")} <a href="/manual/server/messages">${texts.get("manual.how")}</a></small>@endif
     <label class="field">${texts.get("contact.language")}
       <select name="language">
         <option value="">${texts.get("contact.automatic")}</option>

@@ -71,7 +71,7 @@ final class CellsInTheBrowserTest {
         offices.look();
         List<SheetView.Line> lines = LongStream.range(2, 99)
                 .mapToObj(line -> new SheetView.Line(
-                        line, SheetView.Role.DATA, List.of("04.03.2026", MARKUP, "" + line), 0, false))
+                        line, SheetView.Role.DATA, List.of("04.03.2026", MARKUP, "" + line), List.of(), 0, false))
                 .toList();
         SheetView.Window sheet = new SheetView.Window("", "", "", List.of("Дата", "Город", "Сумма"), lines, 98, false);
         offices.lone.worker.answer(RowRequest.class, any -> new RowRequest.Found(ROW, sheet, true));

@@ -1,6 +1,7 @@
 package io.landfall.bot.campaign;
 
 import io.javalin.http.Context;
+import io.landfall.bot.text.Texts;
 import io.landfall.contract.internal.verdict.Verdict;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,10 @@ public record RunChoice(Optional<Verdict> verdict, String words, List<String> ch
     }
 
     boolean takes(Run run) {
-        String text = (run.name() + " " + run.parameters()).toLowerCase(Locale.ROOT);
+        List<String> shown = Texts.LANGUAGES.stream()
+                .flatMap(language -> run.parameters().values().stream().map(Texts.in(language)::cell))
+                .toList();
+        String text = (run.name() + " " + run.parameters() + shown).toLowerCase(Locale.ROOT);
         return verdict.map(wanted -> wanted == run.verdict().verdict()).orElse(true)
                 && Stream.of(words.toLowerCase(Locale.ROOT).split("\\s+", -1)).allMatch(text::contains);
     }

@@ -1,5 +1,6 @@
 package io.landfall.bot.cell;
 
+import io.landfall.bot.sheet.ShownSheet;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.internal.sheet.RowView;
 import io.landfall.contract.internal.sheet.SheetView;
@@ -54,7 +55,7 @@ public record ShownRow(RowView row, Texts texts) {
         List<Map<String, Object>> lines = window.lines().stream()
                 .map(line -> Map.<String, Object>of(
                         "number", line.number(),
-                        "cells", line.cells(),
+                        "cells", ShownSheet.cells(line, texts),
                         "kind",
                                 line.number() == row.place().line()
                                         ? "OWN"

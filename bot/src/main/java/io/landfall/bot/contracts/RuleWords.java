@@ -42,7 +42,9 @@ public final class RuleWords {
         List<String> rules = new ArrayList<>();
         Evaluation evaluation = contract.evaluation();
         if (column.isComputed()) {
-            evaluation.formulaOf(column.name()).ifPresent(formula -> rules.add(formula.replaceFirst("^=? *", "= ")));
+            evaluation
+                    .formulaOf(column.name())
+                    .ifPresent(formula -> rules.add(texts.formula(formula).replaceFirst("^=? *", "= ")));
             evaluation.phasesOf(column.name()).ifPresent(phases -> rules.add(texts.said(FormulaWords.of(phases))));
         } else if (contract.senders().columns().contains(column.name())) {
             rules.add(texts.get("overview.from-sender"));

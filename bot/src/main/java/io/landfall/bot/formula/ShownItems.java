@@ -187,7 +187,13 @@ public record ShownItems(Attributes values, List<DatasetContract> others, Texts 
                 rule.name().orElse(""),
                 rule.formula(),
                 texts.get("formulas.field.broken") + " " + texts.get("formulas." + broken),
-                Map.of("formula", rule.formula(), "name", rule.name().orElse(""), "broken", broken));
+                Map.of(
+                        "formula",
+                        texts.formula(rule.formula()),
+                        "name",
+                        rule.name().orElse(""),
+                        "broken",
+                        broken));
     }
 
     private Item limit(int place) {

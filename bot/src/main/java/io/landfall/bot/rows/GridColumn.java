@@ -9,6 +9,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.internal.total.ZoneNames;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.Comparator;
@@ -22,10 +23,11 @@ import java.util.stream.Collectors;
  * @param exact the term for what is stored, also under earlier types of the column
  * @param value the same for people: an instant is in the zone in which totals date it
  * @param shown the kind of that value
+ * @param isFraction whether people read and type it in percent
  */
-public record GridColumn(Field field, String exact, String value, Field.Kind shown) {
+public record GridColumn(Field field, String exact, String value, Field.Kind shown, boolean isFraction) {
     static GridColumn text(String name, String title, String term) {
-        return new GridColumn(new Field(name, title, Field.Kind.TEXT, term), term, term, Field.Kind.TEXT);
+        return new GridColumn(new Field(name, title, Field.Kind.TEXT, term), term, term, Field.Kind.TEXT, false);
     }
 
     /** Those of the contract in its order, then computed ones. */
@@ -45,17 +47,22 @@ public record GridColumn(Field field, String exact, String value, Field.Kind sho
             String text = stored.stream()
                     .map(one -> one.term() + "::text")
                     .collect(Collectors.joining(", ", "coalesce(", ")"));
-            return new GridColumn(field, text, text, Field.Kind.TEXT);
+            return new GridColumn(field, text, text, Field.Kind.TEXT, false);
         }
         String exact = field.term().replaceFirst("::text$", ""); // a BOOLEAN keeps its type
         if (field.kind() != Field.Kind.INSTANT) {
-            return new GridColumn(field, exact, exact, field.kind());
+            return new GridColumn(
+                    field,
+                    exact,
+                    exact,
+                    field.kind(),
+                    table.rules().contract().reading().isFraction(field.name()));
         }
         ZoneId zone = table.rules().zoneOf(field.name());
         String local = "(" + exact + RowsDatabase.inZone(zone) + ")";
         String title = ZoneNames.titled(field.title(), zone);
         return new GridColumn(
-                new Field(field.name(), title, Field.Kind.TIMESTAMP, local), exact, local, Field.Kind.TIMESTAMP);
+                new Field(field.name(), title, Field.Kind.TIMESTAMP, local), exact, local, Field.Kind.TIMESTAMP, false);
     }
 
     /** The columns of rejected rows. Their cells have no types, so the row is one text. */
@@ -74,10 +81,7 @@ public record GridColumn(Field field, String exact, String value, Field.Kind sho
                         texts.get("grid.column"),
                         Conditions.reworded("column_name", names, contract::titleOf, "column_name")),
                 text("value", texts.get("grid.value"), "value"),
-                text(
-                        "reason",
-                        texts.get("grid.reason"),
-                        Conditions.reworded("rule", rules, rule -> texts.name("rule", rule), "reason")),
+                text("reason", texts.get("grid.reason"), Conditions.reworded("rule", rules, texts::rule, "reason")),
                 text("record", texts.get("grid.record"), "record"));
     }
 
@@ -96,6 +100,14 @@ public record GridColumn(Field field, String exact, String value, Field.Kind sho
 
     /** A stored value in the reader's notation. */
     String spelled(String stored, Texts texts) {
-        return shown == Field.Kind.TEXT ? stored : texts.cell(stored);
+        return shown == Field.Kind.TEXT ? stored : texts.cell(stored, isFraction);
+    }
+
+    /** The reverse of {@link #spelled}. */
+    String stored(String typed, Texts texts) {
+        String plain = TypedValue.stored(field.kind(), isFraction ? typed.replace("%", "") : typed, texts.language());
+        return isFraction && plain.matches("-?\\d*\\.?\\d+")
+                ? new BigDecimal(plain).movePointLeft(2).toPlainString()
+                : plain;
     }
 }

@@ -159,10 +159,7 @@ public final class GridPages implements WebFeature {
                 ? rows.selection()
                 : rows.selection().with(RowSelection.Key.SENDER, field(context, "of"));
         GridColumn column = rows.column(field(context, "column"));
-        String value = TypedValue.stored(
-                column.field().kind(),
-                field(context, "value"),
-                Pages.texts(context).language());
+        String value = column.stored(field(context, "value"), Pages.texts(context));
         RowFilter filter = RowFilter.parse(column.name() + ":" + field(context, "is") + ":" + value);
         if (filter.operator().takesValue() && value.isEmpty()) {
             return selection;

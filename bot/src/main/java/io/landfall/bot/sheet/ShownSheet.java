@@ -65,13 +65,24 @@ public record ShownSheet(SheetSource source, SheetView view, long from) {
         List<GridRow> rows = view.window().lines().stream()
                 .map(line -> new GridRow(
                         line.number(),
-                        line.cells(),
+                        cells(line, texts),
                         texts.get("sheet.role." + line.role()),
                         line.role().name(),
                         line.indent(),
                         line.bold()))
                 .toList();
         return Json.text(new Content(columns, rows));
+    }
+
+    /** The cells of a line as the reader's spreadsheet shows them. */
+    public static List<String> cells(SheetView.Line line, Texts texts) {
+        List<String> cells = new ArrayList<>(line.cells());
+        for (int at = 0; at < line.styles().size(); at++) {
+            if (line.styles().get(at) != SheetView.Style.TEXT) {
+                cells.set(at, texts.cell(cells.get(at), line.styles().get(at) == SheetView.Style.PERCENT));
+            }
+        }
+        return cells;
     }
 
     private boolean hasValues(int column) {
@@ -89,6 +100,7 @@ public record ShownSheet(SheetSource source, SheetView view, long from) {
             List<String> cells = IntStream.range(0, row.size())
                     .mapToObj(index -> switch (columns.get(index).type()) {
                         case "string", "integer" -> row.get(index);
+                        case "percent" -> texts.cell(row.get(index), true);
                         default -> texts.value(row.get(index));
                     })
                     .toList();

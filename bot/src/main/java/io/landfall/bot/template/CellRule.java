@@ -38,7 +38,7 @@ final class CellRule {
     CellRule(Column column, ReadingRules reading, Texts texts) {
         this.column = column;
         this.type = column.type();
-        this.isFraction = reading.percents().get(column.name()) == ReadingRules.Percent.FRACTION;
+        this.isFraction = reading.isFraction(column.name());
         this.texts = texts;
     }
 

@@ -1,9 +1,12 @@
 package io.landfall.bot.text;
 
 import com.ibm.icu.text.MessageFormat;
+import io.landfall.contract.internal.formula.FormulaWords;
+import io.landfall.contract.internal.words.FormulaNotation;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Notation;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -100,6 +103,26 @@ public final class Texts {
     /** The same in a table of rows, where an integer gets no separators: it may be a code. */
     public String cell(String stored) {
         return stored.matches("-?\\d+") ? stored : value(stored);
+    }
+
+    /** The same, but a fraction becomes a percentage of four digits: 1.024504 is 102.5 %. */
+    public String cell(String stored, boolean isFraction) {
+        if (!isFraction || !stored.matches("-?\\d+(\\.\\d+)?([eE][-+]?\\d{1,3})?")) {
+            return cell(stored);
+        }
+        BigDecimal percent = new BigDecimal(stored).movePointRight(2);
+        MathContext digits = new MathContext(Math.max(4, percent.precision() - percent.scale()));
+        return number(percent.round(digits).stripTrailingZeros()) + "\u00A0%";
+    }
+
+    /** A formula as the reader's spreadsheet writes it. */
+    public String formula(String formula) {
+        return FormulaNotation.in(language(), formula);
+    }
+
+    /** A rule, by its code, its name or its formula. */
+    public String rule(String rule) {
+        return rule.contains("[") ? said(FormulaWords.ofRule(rule)) : name("rule", rule);
     }
 
     /** A length; units are powers of 1024. */

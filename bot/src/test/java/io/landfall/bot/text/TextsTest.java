@@ -2,6 +2,9 @@ package io.landfall.bot.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.sheet.ShownSheet;
+import io.landfall.contract.internal.sheet.SheetView;
+import io.landfall.contract.internal.sheet.SheetView.Style;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -69,6 +72,30 @@ class TextsTest {
 
     private static Set<String> places(String text) {
         return PLACE.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+    }
+
+    @Test
+    void putsARuleInWordsAndKeepsItsName() {
+        assertThat(RUSSIAN.rule("NOT(ISBLANK([Сумма]))")).isEqualTo("столбец «Сумма» заполнен");
+        assertThat(RUSSIAN.rule("[Скидка] <= 12.5")).isEqualTo("[Скидка] <= 12,5");
+        for (String name : List.of("Date, not time", "Масса [кг], пункт 4.2", "4.2", "")) {
+            assertThat(RUSSIAN.rule(name)).isEqualTo(name);
+            assertThat(RUSSIAN.formula(name)).isEqualTo(name);
+        }
+    }
+
+    @Test
+    void showsTheNumbersOfAWorkbookInTheReadersNotationAndKeepsItsTexts() {
+        SheetView.Line line = new SheetView.Line(
+                1,
+                SheetView.Role.DATA,
+                List.of("10.01", "2119.82", "2026-03-04", "1.02450460829493"),
+                List.of(Style.TEXT, Style.VALUE, Style.VALUE, Style.PERCENT),
+                0,
+                false);
+
+        assertThat(ShownSheet.cells(line, RUSSIAN))
+                .containsExactly("10.01", "2\u00A0119,82", "04.03.2026", "102,5\u00A0%");
     }
 
     @Test

@@ -174,6 +174,11 @@ public record ReadingRules(
         EMPTY
     }
 
+    /** Whether a column stores 0.97 where its files show 97 %. */
+    public boolean isFraction(String column) {
+        return percents.get(column) == Percent.FRACTION;
+    }
+
     /** What {@code 12 %} is stored as. */
     public enum Percent {
         /** 12. */

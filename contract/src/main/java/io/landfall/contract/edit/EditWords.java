@@ -101,7 +101,8 @@ public final class EditWords {
             case REPLACEMENTS ->
                 Phrases.first(value.valueStream().map(EditWords::replacement).toList(), MAX_NAMED);
             case FROM_TITLE -> Message.text(TitleCell.of(value).shown());
-            case FROM_GROUP, UNIT, FORMULA -> Message.text(edit.text());
+            case FROM_GROUP, UNIT -> Message.text(edit.text());
+            case FORMULA -> FormulaWords.written("", edit.text());
             case PHASES ->
                 evaluation.phasesOf(edit.column()).map(FormulaWords::of).orElse(Message.NONE);
             case SPIKES ->
@@ -111,7 +112,7 @@ public final class EditWords {
             case FIGURES ->
                 Phrases.first(
                         contract.contract().overview().summaries().figures().stream()
-                                .map(figure -> figure.name() + " = " + figure.formula())
+                                .map(figure -> FormulaWords.written(figure.name() + " = ", figure.formula()))
                                 .toList(),
                         MAX_NAMED);
             case LIMITS ->

@@ -1,5 +1,6 @@
 package io.landfall.contract.message;
 
+import io.landfall.contract.internal.words.FormulaNotation;
 import io.landfall.contract.text.Notation;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,13 +21,16 @@ import java.util.stream.Collectors;
  *   <li><code>{name: or }</code> is a list with another separator.
  *   <li><code>{name,number}</code> is an integer with thousands separators.
  *   <li><code>{name,value}</code> is a number, month, day or time in the reader's {@link Notation}.
+ *   <li><code>{name,values}</code> is the same for the fractions and days in a text such as {@code a = 1.5; b = 2026-01-31}.
+ *   <li><code>{name,formula}</code> is a formula or a function in the reader's {@link FormulaNotation}.
  *   <li><code>{name,example}</code> is an example for the first of a list of date formats, to be shown beside <code>{value}</code>.
  *   <li><code>{name|row|rows}</code> is the form of a word that fits a number, or the size of a list.
  * </ul>
  */
 final class Template {
     private static final Pattern PLACEHOLDER =
-            Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*)|(,number|,value|,example))?}");
+            Pattern.compile("\\{([a-z][A-Za-z0-9]*)(?::([^{}]*)|\\|([^{}]*)|(,number|,values?|,formula|,example))?}");
+    private static final Pattern NAMED_VALUE = Pattern.compile("(?<= = )-?\\d+[.-][-\\d.:T ]+(?=;|$)");
 
     private final Language language;
     private final Set<String> names = new HashSet<>();
@@ -66,6 +70,7 @@ final class Template {
 
     /** The sentence. A missing value is shown as its placeholder: a faulty message must not hide what it reports. */
     String fill(Map<String, Object> values) {
+        Notation notation = Notation.in(language.tag());
         StringBuilder sentence = new StringBuilder();
         for (Placeholder placeholder : placeholders) {
             sentence.append(placeholder.textBefore());
@@ -73,9 +78,14 @@ final class Template {
             if (value == null) {
                 sentence.append('{').append(placeholder.name()).append('}');
             } else if (placeholder.style().equals(",number") && value instanceof Long number) {
-                sentence.append(Notation.in(language.tag()).number(number));
+                sentence.append(notation.number(number));
             } else if (placeholder.style().equals(",value")) {
-                sentence.append(Notation.in(language.tag()).value(text(value, placeholder.separator())));
+                sentence.append(notation.value(text(value, placeholder.separator())));
+            } else if (placeholder.style().equals(",values")) {
+                sentence.append(
+                        NAMED_VALUE.matcher(text(value, "")).replaceAll(found -> notation.value(found.group())));
+            } else if (placeholder.style().equals(",formula")) {
+                sentence.append(FormulaNotation.in(language.tag(), text(value, "")));
             } else if (placeholder.style().equals(",example")
                     && value instanceof List<?> formats
                     && !formats.isEmpty()) {

@@ -147,7 +147,7 @@ final class RowInSheet {
                 List<String> cells = row.cells().stream()
                         .map(cell -> record.originalText(cell.column()))
                         .toList();
-                lines.putIfAbsent(line, new SheetView.Line(line, SheetView.Role.DATA, cells, 0, false));
+                lines.putIfAbsent(line, new SheetView.Line(line, SheetView.Role.DATA, cells, List.of(), 0, false));
             }
         }
         return new SheetView.Window(

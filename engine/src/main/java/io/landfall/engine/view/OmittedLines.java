@@ -60,7 +60,12 @@ record OmittedLines(long after, long count) {
                         window.columns(),
                         window.lines().stream()
                                 .map(line -> new SheetView.Line(
-                                        number(line.number()), line.role(), line.cells(), line.indent(), line.bold()))
+                                        number(line.number()),
+                                        line.role(),
+                                        line.cells(),
+                                        line.styles(),
+                                        line.indent(),
+                                        line.bold()))
                                 .toList(),
                         number(window.lastLine()),
                         true),

@@ -87,8 +87,9 @@ final class Outcome {
         List<SheetView.ResultColumn> columns = new ArrayList<>();
         for (Column column : contract.columns()) {
             BigDecimal sum = sums.get(columns.size());
+            String type = contract.reading().isFraction(column.name()) ? "percent" : Edit.typeOf(column);
             columns.add(new SheetView.ResultColumn(
-                    column.name(), column.title(), Edit.typeOf(column), sum == null ? "" : sum.toPlainString()));
+                    column.name(), column.title(), type, sum == null ? "" : sum.toPlainString()));
         }
         result = Optional.of(new SheetView.Result(
                 columns,

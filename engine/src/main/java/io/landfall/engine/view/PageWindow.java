@@ -6,6 +6,7 @@ import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.sheet.SheetRequest;
 import io.landfall.contract.internal.sheet.SheetView;
 import io.landfall.contract.internal.sheet.SheetView.Role;
+import io.landfall.contract.internal.sheet.SheetView.Style;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
@@ -14,6 +15,7 @@ import io.landfall.engine.layout.mark.BodyLine;
 import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.format.csv.TextSource;
+import io.landfall.format.record.CellType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -56,12 +58,16 @@ final class PageWindow {
             width[0] = Math.min(MAX_COLUMNS, Math.max(width[0], row.extent()));
             boolean isHeader = row.line() >= lines.header() && headerRows[0]++ < lines.headerRows();
             if (row.line() >= request.from() && shown.size() < request.count() && shown.size() * width[0] < MAX_CELLS) {
+                int cells = Math.min(MAX_COLUMNS, row.extent());
                 shown.add(new SheetView.Line(
                         row.line(),
                         role(row.line(), isHeader),
                         row.cells().stream()
-                                .limit(Math.min(MAX_COLUMNS, row.extent()))
+                                .limit(cells)
                                 .map(Outcome::shortened)
+                                .toList(),
+                        IntStream.range(0, cells)
+                                .mapToObj(at -> style(row.type(at)))
                                 .toList(),
                         new BodyLine(row, false, false).depth(),
                         row.marks().bold()));
@@ -80,6 +86,12 @@ final class PageWindow {
                 shown,
                 last[0],
                 isPartial);
+    }
+
+    private static Style style(CellType type) {
+        return type == CellType.PERCENT
+                ? Style.PERCENT
+                : type == CellType.NUMBER || type.isTime() ? Style.VALUE : Style.TEXT;
     }
 
     static String delimiter(Syntax syntax) {

@@ -28,7 +28,7 @@ public final class WrittenBook {
     private record Page(String name, List<List<Object>> rows, List<CellRangeAddress> merges) {}
 
     /** A number with a format. */
-    record Styled(double value, String format) {}
+    public record Styled(double value, String format) {}
 
     /** A formula, with its stored value unless that is NaN. */
     record Formula(String text, double value) {}

@@ -234,6 +234,51 @@ class FormulasTest {
                 """);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ГОД([v])",
+                "ДЕНЬНЕД([car])",
+                "ЕСЛИ([v] > 1)",
+                "КОРЕНЬ(1; 2)",
+                "[car] * 2",
+                "[v] = \"9\"",
+                "ОКРУГЛЛ([v])",
+                "1 < [v] < 5",
+                "ЛЕВСИМВ([car]; [car])",
+                "СУММ([v]"
+            })
+    void explainsAMistakeInRussianWithoutAnEnglishWord(String formula) {
+        add("x", "string", Attribute.FORMULA, formula);
+
+        assertThatThrownBy(() -> values(Optional.of("x")))
+                .isInstanceOfSatisfying(
+                        FormulaException.class,
+                        e -> assertThat(e.mistake().message().in("ru")).doesNotContainPattern("[A-Za-z]{2}"));
+    }
+
+    @Test
+    void aBrokenRuleHasRussianNumbersAndKeepsCodes() throws Exception {
+        Edits.apply(
+                List.of(Edit.of("", Attribute.RULES, List.of(Map.of("formula", "OR([v] < 12.5, ISBLANK([car]))")))),
+                editor);
+        engine.execute("CREATE OR REPLACE TABLE typed AS SELECT 1 AS _row, 2119.82 AS v, '10.01' AS car");
+        DatasetContract contract = editor.contract();
+        Formulas formulas =
+                new Formulas(engine, contract.evaluation(), Scope.of(contract, Map.of()), PARAMETERS, Optional.empty());
+
+        List<String> broken = engine.texts(
+                        "SELECT rule, message FROM (" + formulas.rules("typed").get(0) + ")")
+                .get(0);
+
+        assertThat(Message.of("formula.broken")
+                        .with("rule", broken.get(0))
+                        .with("values", broken.get(1))
+                        .in("ru"))
+                .isEqualTo(
+                        "нарушено правило «ИЛИ([v] < 12,5; ЕПУСТО([car]))»: Speed, km/h = 2\u00A0119,82; Driver's car = \"10.01\"");
+    }
+
     @Test
     void takesAParameterOnlyInTheUnitThatTheFormulaNames() throws Exception {
         check("""

@@ -279,6 +279,22 @@ class ViewSheetTest {
     }
 
     @Test
+    void saysHowAWorkbookShowsItsCells() throws IOException {
+        byte[] book = new WrittenBook()
+                .sheet("Plan")
+                .row("item", "amount", "done")
+                .row("fig", 2119.82, new WrittenBook.Styled(1.0245, "0.0%"))
+                .row("10.01", 7.5, new WrittenBook.Styled(0.5, "0.0%"))
+                .as(FileFormat.XLSX);
+
+        SheetView view = Marked.proposal(book).view();
+
+        assertThat(view.window().lines().get(2).styles())
+                .containsExactly(SheetView.Style.TEXT, SheetView.Style.VALUE, SheetView.Style.PERCENT);
+        assertThat(view.result().orElseThrow().columns().get(2).type()).isEqualTo("percent");
+    }
+
+    @Test
     void droppingAColumnOfGroupsIgnoresNoHeader() throws IOException {
         ContractEditor editor = new ContractEditor(Reading.utf8(
                 Marked.dataset(drafted(STOCK), STOCK, at(Kind.GROUP, 4)).yaml()));

@@ -113,7 +113,8 @@ record RunSteps(ReportSource source) {
                                         spikes.column(),
                                         Message.of("run-report.mended").with("spike", FormulaWords.of(spikes)))),
                         all.formulas().stream()
-                                .map(formula -> new Step(Kind.FORMULA, formula.column(), Message.text(formula.text()))),
+                                .map(formula -> new Step(
+                                        Kind.FORMULA, formula.column(), FormulaWords.written("", formula.text()))),
                         all.phases().stream()
                                 .map(phases -> new Step(
                                         Kind.PHASES,

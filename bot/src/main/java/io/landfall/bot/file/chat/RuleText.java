@@ -37,6 +37,6 @@ final class RuleText {
         }
         String rule = key.substring(colon + 1);
         String words = texts.name("rule", rule);
-        (words.equals(rule) ? text.say("rule.other", rule) : text.text(words)).line();
+        (words.equals(rule) ? text.say("rule.other", texts.rule(rule)) : text.text(words)).line();
     }
 }

@@ -1,7 +1,9 @@
 package io.landfall.contract.internal.formula;
 
 import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.words.FunctionNames;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -70,7 +72,7 @@ public final class Evaluator {
                         ? Message.of("figure.row-function").with("name", call.text())
                         : Message.of("formula.unknown-function")
                                 .with("name", call.text())
-                                .with("hint", FunctionNames.nearest(call.text())));
+                                .with("hint", Phrases.didYouMean(call.text(), FunctionNames.all())));
     }
 
     /** The value of a number in a formula. */

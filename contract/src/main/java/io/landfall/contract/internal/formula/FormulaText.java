@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.formula;
 
+import io.landfall.contract.internal.words.FormulaNotation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -10,10 +11,10 @@ import java.util.stream.Stream;
 
 /** Splits a formula into tokens. It accepts any text; the {@link Parser} finds the mistakes. */
 public final class FormulaText {
-    private static final String NAME = "\\[(?:[^\\]]++|]])*+]";
+    private static final String NAME = FormulaNotation.NAME;
     private static final Pattern TOKEN = Pattern.compile(
             "(?<DATASET>" + NAME + "!(?=\\[))|(?<NAME>" + NAME + ")"
-                    + "|(?<TEXT>\"(?:[^\"]++|\"\")*+\"|'(?:[^']++|'')*+'|“[^”]*+”|«[^»]*+»)"
+                    + "|(?<TEXT>" + FormulaNotation.TEXT + ")"
                     + "|(?<NUMBER>(?:[0-9]+\\.?[0-9]*|\\.[0-9]+)(?:[eE][-+]?[0-9]+)?)"
                     + "|(?<WORD>[\\p{L}_]\\w*)|(?<SIGN><=|>=|<>|!=|==|\\|\\||\\S)",
             Pattern.UNICODE_CHARACTER_CLASS);

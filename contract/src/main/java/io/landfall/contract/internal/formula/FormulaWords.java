@@ -3,20 +3,33 @@ package io.landfall.contract.internal.formula;
 import io.landfall.contract.message.Message;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Describes steps, rules and limits for people. */
 public final class FormulaWords {
     private FormulaWords() {}
 
+    /** A formula in the reader's notation, behind a text that stays. */
+    public static Message written(String before, String formula) {
+        return Message.of("formula.written").with("before", before).with("formula", formula);
+    }
+
+    /** The formula of a rule. The one by which a proposal demands a value is put in words. */
+    public static Message ofRule(String formula) {
+        List<String> names = FormulaText.names(formula);
+        return names.size() == 1 && formula.equals("NOT(ISBLANK(" + FormulaText.bracketed(names.get(0)) + "))")
+                ? Message.of("formula.filled").with("column", names.get(0))
+                : written("", formula);
+    }
+
     /** Each phase with its condition. */
     public static Message of(Phases phases) {
-        String list = phases.list().stream()
-                .map(phase ->
-                        phase.name() + phase.when().map(when -> ": " + when).orElse(""))
-                .collect(Collectors.joining("; "));
+        Message list = Message.all(phases.list().stream()
+                .map(phase -> phase.when()
+                        .map(when -> written(phase.name() + ": ", when))
+                        .orElse(Message.text(phase.name())))
+                .toList());
         return phases.seconds().signum() == 0
-                ? Message.text(list)
+                ? list
                 : Message.of("formula.phases-for")
                         .with("phases", list)
                         .with("seconds", phases.seconds().toPlainString());

@@ -2,6 +2,7 @@ package io.landfall.contract.internal.formula;
 
 import io.landfall.contract.internal.formula.FormulaText.Kind;
 import io.landfall.contract.internal.formula.FormulaText.Token;
+import io.landfall.contract.internal.words.FunctionNames;
 import io.landfall.contract.message.Message;
 import java.util.ArrayList;
 import java.util.List;

@@ -59,9 +59,17 @@ public record SheetView(
      *
      * @param number from 1
      * @param cells from the first column on, shortened; there may be fewer than columns
+     * @param styles one for each cell, or none
      * @param indent the outline level plus the indent of its first cell
      */
-    public record Line(long number, Role role, List<String> cells, int indent, boolean bold) {}
+    public record Line(long number, Role role, List<String> cells, List<Style> styles, int indent, boolean bold) {}
+
+    /** How a workbook shows a cell: as it is written, as a number or time, or as a percentage. */
+    public enum Style {
+        TEXT,
+        VALUE,
+        PERCENT
+    }
 
     /** What a line is. */
     public enum Role {
@@ -98,7 +106,7 @@ public record SheetView(
     /**
      * A column of the result.
      *
-     * @param type as {@link Edit#typeOf} names it
+     * @param type as {@link Edit#typeOf} names it, or {@code percent} for fractions that are shown so
      * @param sum of all valid rows, such as {@code -1234.5}; empty if the column has no numbers
      */
     public record ResultColumn(String name, String header, String type, String sum) {}

@@ -3,7 +3,6 @@ package io.landfall.contract.internal.total;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
-import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.summary.FormFormula.Over;
@@ -197,7 +196,6 @@ public final class FormFormulas {
 
     /** Whether a column of ratios stores 0.97 where its form shows 97 %. */
     public boolean isFraction(String column) {
-        return !measures.contains(column)
-                && rules.contract().reading().percents().get(column) == ReadingRules.Percent.FRACTION;
+        return !measures.contains(column) && rules.contract().reading().isFraction(column);
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.contract.internal.formula;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.internal.words.FormulaNotation;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,24 @@ class DecimalCommasTest {
         assertThat(shape(Parser.parse(written))).isEqualTo(shape(Parser.parse(separated)));
         assertThat(TwoReadings.warnings(List.of(separated, decimal, written + "+")))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NOT(ISBLANK([a, 1.5]))          | НЕ(ЕПУСТО([a, 1.5]))
+            if([x] > 0.5, "IF, 1.5", 1.250) | ЕСЛИ([x] > 0,5; "IF, 1.5"; 1,250)
+            ROUND([x] * 1,5; 2)             | ОКРУГЛ([x] * 1,5; 2)
+            [x] > 12.5 AND [x] < 1.5e3      | [x] > 12,5 И [x] < 1.5e3
+            ABS([a] - [b]) <= 0.01          | ABS([a] - [b]) <= 0,01
+            ROUND([x] / 3.2)                | ОКРУГЛ([x] / 3.2)
+            [x] IN (1.5)                    | [x] IN (1.5)
+            [x] < 1.250                     | [x] < 1.250
+            MAX([x]*1,5)                    | MAX([x]*1,5)
+            """)
+    void theRussianNotationOfAFormulaMeansTheSame(String written, String russian) {
+        assertThat(FormulaNotation.in("ru", written)).isEqualTo(russian);
+        assertThat(FormulaNotation.in("en", written)).isEqualTo(written);
+        assertThat(shape(Parser.parse(russian))).isEqualTo(shape(Parser.parse(written)));
     }
 
     private static String shape(Node node) {

@@ -111,6 +111,9 @@ public final class Formulas {
 
     /** A computed number gets six digits and at least two decimals, unless it would then equal a number in the rule. */
     private String shown(String column, Term value, Rule rule) {
+        if (value.is(Term.TEXT)) { // in quotes, the code 10.01 is not taken for a number and shown as 10,01
+            return "regexp_replace(" + value.sql() + ", '^-?\\d+(\\.\\d+|-\\d\\d)$', '\"\\0\"')";
+        }
         if (!isBinaryResult(column, value)) {
             return value.asText();
         }

@@ -1,9 +1,10 @@
 package io.landfall.engine.sql.formula;
 
 import io.landfall.contract.internal.formula.FormulaText.Kind;
-import io.landfall.contract.internal.formula.FunctionNames;
 import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.internal.words.FunctionNames;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.engine.sql.recording.Terms;
 import java.sql.SQLException;
 import java.util.Comparator;
@@ -254,7 +255,7 @@ record Functions(Translation values, Node call) {
         if (stabilities.isEmpty() || INTERNAL.matcher(name).matches()) {
             throw call.mistake(Message.of("formula.unknown-function")
                     .with("name", call.text())
-                    .with("hint", FunctionNames.nearest(call.text())));
+                    .with("hint", Phrases.didYouMean(call.text(), FunctionNames.all())));
         }
         if (!stabilities.equals(List.of("CONSISTENT")) || name.matches(".*current_.*|age")) {
             throw call.mistake(Message.of("sql.not-repeatable").with("name", call.text()));
@@ -302,6 +303,12 @@ record Functions(Translation values, Node call) {
                     .database()
                     .reason(e)
                     .mapTexts(text -> text.replaceFirst("(?s)(\\. |; ).*", ""));
+            if (!call.parts().isEmpty() && reason.english().matches("(?s).*(No function matches|Could not choose).*")) {
+                // The engine would name its own types, in English.
+                reason = Message.all(call.parts().stream()
+                        .map(part -> values.any(part).kindInWords())
+                        .toList());
+            }
             throw call.mistake(Message.of("formula.wrong-values")
                     .with("function", call.text())
                     .with("reason", reason));

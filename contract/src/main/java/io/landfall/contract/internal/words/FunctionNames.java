@@ -1,7 +1,5 @@
-package io.landfall.contract.internal.formula;
+package io.landfall.contract.internal.words;
 
-import io.landfall.contract.message.Message;
-import io.landfall.contract.message.Phrases;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,14 +17,19 @@ public final class FunctionNames {
             CONCAT=CONCATENATE=СЦЕПИТЬ=СЦЕП LEN=LENGTH=ДЛСТР LEFT=ЛЕВСИМВ RIGHT=ПРАВСИМВ MID=ПСТР TRIM=СЖПРОБЕЛЫ
             UPPER=ПРОПИСН LOWER=СТРОЧН SUBSTITUTE=ПОДСТАВИТЬ EXACT=СОВПАД VALUE=ЗНАЧЕН
             DATE=ДАТА TIME=ВРЕМЯ YEAR=ГОД MONTH=МЕСЯЦ DAY=ДЕНЬ HOUR=ЧАС MINUTE=МИНУТЫ WEEKDAY=ДЕНЬНЕД TODAY=СЕГОДНЯ
-            ROW=СТРОКА SECONDS SMOOTH DERIVATIVE INTEGRAL FIRST LAST PREVIOUS LOOKUP=XLOOKUP=VLOOKUP=ВПР=ПРОСМОТР
+            ROW=СТРОКА SECONDS SMOOTH DERIVATIVE INTEGRAL FIRST LAST PREVIOUS LOOKUP=XLOOKUP=VLOOKUP=ПРОСМОТР=ВПР
             """;
     private static final Map<String, String> STANDARD = new TreeMap<>();
+    private static final Map<String, String> RUSSIAN = new TreeMap<>();
+    private static final String CYRILLIC = "\\p{IsCyrillic}+";
 
     static {
         for (String function : SPELLINGS.strip().split("\\s+", -1)) {
             List<String> names = List.of(function.split("=", -1));
             names.forEach(name -> STANDARD.put(name, names.get(0)));
+            names.stream()
+                    .filter(name -> name.matches(CYRILLIC))
+                    .forEach(name -> RUSSIAN.putIfAbsent(names.get(0), name));
         }
     }
 
@@ -41,7 +44,12 @@ public final class FunctionNames {
         return STANDARD.containsKey(name);
     }
 
-    public static Message nearest(String name) {
-        return Phrases.didYouMean(name, STANDARD.keySet());
+    public static List<String> all() {
+        return List.copyOf(STANDARD.keySet());
+    }
+
+    /** The first Russian spelling. A name that is Russian already, or has no such spelling, stays. */
+    static String russian(String written) {
+        return written.matches(CYRILLIC) ? written : RUSSIAN.getOrDefault(standard(written), written);
     }
 }
