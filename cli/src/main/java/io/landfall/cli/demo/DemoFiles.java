@@ -65,7 +65,7 @@ public final class DemoFiles {
                 contract.report().map(report -> report.when().onSeal()).orElse(false));
     }
 
-    private static void copy(Path sample, Path target) throws IOException {
+    static void copy(Path sample, Path target) throws IOException {
         if (Files.exists(target) && Files.mismatch(sample, target) < 0) {
             return;
         }

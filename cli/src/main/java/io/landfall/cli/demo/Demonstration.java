@@ -4,8 +4,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.contract.ledger.Part;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.kafka.EventReader;
 import io.landfall.deployer.status.LedgerReader;
@@ -13,6 +13,7 @@ import io.landfall.deployer.status.StatusPage;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.system.LandfallSystem;
+import io.landfall.local.system.LocalSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,12 +27,15 @@ public final class Demonstration {
 
     private final LandfallSystem system;
     private final Terminal terminal;
+    private final OfficeSamples offices;
     private volatile List<FileProgress> files = List.of();
 
     /** A demonstration on one system. */
     public Demonstration(LandfallSystem system, Terminal terminal) {
         this.system = system;
         this.terminal = terminal;
+        LocalSettings settings = system.settings();
+        this.offices = new OfficeSamples(settings.home().samples(), settings.path(Setting.INBOX));
     }
 
     /** Puts the samples into the inbox, those that are not there. */
@@ -42,6 +46,7 @@ public final class Demonstration {
         files = samples.put(contracts, before).stream()
                 .map(sample -> new FileProgress(sample, system.settings().deliversReports()))
                 .toList();
+        offices.begin(new WebHdfsFiles(system.webHdfs()), before);
     }
 
     /**
@@ -56,14 +61,29 @@ public final class Demonstration {
         refuseUnfinished(patience);
     }
 
-    private void watch(Duration patience) {
+    /** Prints what to try on the page at an address that ends without a slash. */
+    public void suggest(String page) {
+        terminal.say(terminal.strong("Open " + page + "/"));
+        if (offices.has(OfficeSamples.SALES) && offices.has(OfficeSamples.COSTS)) {
+            terminal.say("  1. See the sales of four offices, and click a total to get its rows:");
+            terminal.say("     " + page + "/datasets/" + OfficeSamples.SALES);
+            terminal.say("  2. South has sent a corrected copy of March. Decide which one counts:");
+            terminal.say("     " + page + "/questions");
+            terminal.say("  3. Open the offices' cost forms, consolidated into one:");
+            terminal.say("     " + page + "/datasets/" + OfficeSamples.COSTS + "/reports");
+        }
+    }
+
+    private void watch(Duration patience) throws IOException {
         ProgressView view = new ProgressView(terminal);
         view.show(files);
         long deadline = System.nanoTime() + patience.toNanos();
         try (EventReader events = new EventReader(system.settings().bootstrapServers(), List.of(EventType.values()))) {
-            while (!files.stream().allMatch(FileProgress::isOver) && System.nanoTime() < deadline) {
+            while (!(offices.isOver() && files.stream().allMatch(FileProgress::isOver))
+                    && System.nanoTime() < deadline) {
                 boolean news = false;
                 for (StageEvent event : events.next(GLANCE)) {
+                    offices.take(event.data());
                     for (FileProgress file : files) {
                         news |= file.take(event.data());
                     }
@@ -91,21 +111,10 @@ public final class Demonstration {
     private List<String> lines(LedgerEntry entry) {
         List<String> lines = new ArrayList<>();
         lines.add("  rows     " + StatusPage.rows(entry.rows()));
-        lines.addAll(parts("Parquet", entry.parts(Part.Kind.CURATED)));
-        lines.addAll(parts("rejects", entry.parts(Part.Kind.QUARANTINE)));
         if (entry.rows().quarantined() > 0) {
             lines.add("           ./landfall rejects " + entry.file().dataset() + " writes them as a table to correct");
         }
         return lines;
-    }
-
-    private List<String> parts(String title, List<Part> parts) {
-        if (parts.isEmpty()) {
-            return List.of("  %-8s none".formatted(title));
-        }
-        String more = parts.size() == 1 ? "" : " and " + (parts.size() - 1) + " more";
-        return List.of("  %-8s %s/%s%s"
-                .formatted(title, system.settings().hdfs(), parts.get(0).path(), more));
     }
 
     private List<String> documents(FileProgress file) {
@@ -139,6 +148,7 @@ public final class Demonstration {
                                 system.table().log(next.process())));
             }
         }
+        offices.problems().forEach(problem -> problems.add(Terminal.plain(problem)));
         if (!problems.isEmpty()) {
             problems.add("the system runs on; ./landfall status shows how it is, ./landfall down ends it");
             throw Refusal.broken(String.join("\n", problems));

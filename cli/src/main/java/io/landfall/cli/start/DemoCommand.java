@@ -7,6 +7,7 @@ import io.landfall.deployer.terminal.Refusal;
 import io.landfall.local.process.CommandLock;
 import io.landfall.local.system.LandfallSystem;
 import io.landfall.local.system.Launcher;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -51,11 +52,14 @@ public final class DemoCommand implements Callable<Integer> {
         context.terminal().say("");
         context.terminal()
                 .say(context.terminal()
-                        .good("All reports are delivered, after %.0f s.".formatted((System.nanoTime() - begin) / 1e9)));
+                        .good("All reports are ready, after %.0f s.".formatted((System.nanoTime() - begin) / 1e9)));
         Addresses.of(system).forEach(context.terminal()::say);
         WayIn.print(context, system, context.terminal().isLive());
         context.terminal().say("");
         context.terminal().say("The system runs on: drop another file into the inbox, or end it with ./landfall down");
+        context.terminal().say("");
+        URI page = system.settings().web().address().orElse(system.pageAddress());
+        demonstration.suggest(page.toString().replaceFirst("/$", ""));
         return 0;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.settings.Setting;
 import io.landfall.local.process.RunningProcess;
+import io.landfall.system.Eventually;
 import io.landfall.system.LocalCluster;
 import io.landfall.system.LocalCluster.Said;
 import java.io.IOException;
@@ -64,8 +65,12 @@ final class OperationTrial {
         assertThat(cluster.command("restore", backups.toString()).err()).contains("./landfall down");
     }
 
+    void awaitLog(String process, String text) throws Exception {
+        Eventually.await(text + " in the log of " + process, () -> hasLogged(process, text));
+    }
+
     /** Also reads the copy that a rotation has just made. */
-    boolean hasLogged(String process, String text) throws IOException {
+    private boolean hasLogged(String process, String text) throws IOException {
         Path log = cluster.system().table().log(process);
         for (Path file : List.of(log, Path.of(log + ".1"))) {
             if (Files.exists(file) && new String(Files.readAllBytes(file), StandardCharsets.UTF_8).contains(text)) {

@@ -108,9 +108,12 @@ class WholeWayIT {
                 .isEqualTo(new RowCounts(8759, 8759, 0, 0));
         assertThat(entry("vehicle-recording", "run-0417.csv").rows()).isEqualTo(new RowCounts(3000, 2990, 10, 0));
         for (LedgerEntry entry : ledger()) {
-            assertThatDocumentsAreAsPublished(entry.file());
+            if (!entry.file().dataset().startsWith("demo-")) { // the offices have no report for each file
+                assertThatDocumentsAreAsPublished(entry.file());
+            }
         }
         assertThat(chatMessages("weather.csv")).hasSizeGreaterThanOrEqualTo(1);
+        awaitEvent("the consolidated form in the chat", DemoTrial::deliversTheForm);
     }
 
     @Test
@@ -216,9 +219,7 @@ class WholeWayIT {
         LedgerEntry entry = awaitEntry("climate-daily", "weather-more.csv");
         assertThat(entry.rows()).isEqualTo(new RowCounts(100, 99, 1, 0));
         assertThat(entry.rejectsByRule()).containsExactly(Map.entry("location:pattern", 1L));
-        await(
-                "its line in the log",
-                () -> new OperationTrial(cluster).hasLogged("taskmanager", "weather-more.csv (99 of 100 rows stored)"));
+        new OperationTrial(cluster).awaitLog("taskmanager", "weather-more.csv (99 of 100 rows stored)");
         awaitEvent("the delivery of its report", delivered(entry.file()));
         assertThatDocumentsAreAsPublished(entry.file());
     }
@@ -254,6 +255,12 @@ class WholeWayIT {
         assertThat(sealed.exitCode()).isEqualTo(2);
         Said janitor = cluster.command("janitor", "--dry-run");
         assertThat(janitor.out()).as(janitor.toString()).contains("done: nothing to remove");
+    }
+
+    @Test
+    @Order(6)
+    void hasWhatTheDemoSuggestsToTry() throws Exception {
+        new DemoTrial(shared, published).run();
     }
 
     @Test

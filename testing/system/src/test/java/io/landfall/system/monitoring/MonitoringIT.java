@@ -146,7 +146,9 @@ class MonitoringIT {
         awaitValue(rows.formatted("read"), 3000);
         awaitValue(rows.formatted("stored"), 2990);
         awaitValue(rows.formatted("quarantined"), 10);
-        awaitValue("sum(flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files{stage=\"sealed\"})", 3);
+        awaitValue(
+                "sum(flink_taskmanager_job_task_operator_user_landfall_dataset_stage_files{stage=\"sealed\", dataset!~\"demo-.*\"})",
+                3);
     }
 
     private static void awaitValue(String query, double value) throws Exception {
