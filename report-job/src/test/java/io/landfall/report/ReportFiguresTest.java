@@ -52,6 +52,8 @@ class ReportFiguresTest {
     @TempDir
     private Path folder;
 
+    private int commands;
+
     @ParameterizedTest
     @EnumSource
     void randomFiguresHaveTheValuesThatThePageHas(RandomFigures.Rule rule) throws IOException {
@@ -140,6 +142,7 @@ class ReportFiguresTest {
         }
 
         plan.accept("c.csv", 1, "North", "2026-03-03T12:00", "'tea', 300, 1");
+        assertThat(report(stock, Optional.empty())).startsWith("321");
         putInForce(plan, 2, yaml.replace("category: item", "category: item, last: [quantity]"));
 
         assertThat(read)
@@ -165,7 +168,7 @@ class ReportFiguresTest {
         Extent march = new Extent(Optional.of(MARCH.first()), Optional.of(MARCH.last()), Optional.empty(), 1);
         ReportOutcome outcome = stock.warehouse()
                 .job(TestSpark.SPARK, folder, folder.resolve("forms"), folder)
-                .run(new ReportScope.PeriodReport("stock", march, "c" + change.orElse(0L), Optional.of("own"), change));
+                .run(new ReportScope.PeriodReport("stock", march, "c" + ++commands, Optional.of("own"), change));
         assertThat(outcome).isInstanceOf(ReportOutcome.Ready.class);
         return DocumentTexts.docx(DocumentTexts.of(folder, (ReportOutcome.Ready) outcome, "docx"));
     }

@@ -5,6 +5,7 @@ import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.report.ledger.FollowedDataset;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.Extent;
 import io.landfall.report.query.Movements;
@@ -78,8 +79,12 @@ final class PeriodRevisions {
 
     /** The one that was made as of a change: the requested revision, or else the highest. */
     Optional<Revision> at(long change) throws IOException {
+        return at(change, revision);
+    }
+
+    private Optional<Revision> at(long change, int number) throws IOException {
         Optional<Listed> found = listed().filter(known -> known.change() == change)
-                .max(Comparator.comparing((Listed known) -> known.number() == revision)
+                .max(Comparator.comparing((Listed known) -> known.number() == number)
                         .thenComparing(Listed::isClosed)
                         .thenComparingInt(Listed::number)
                         .thenComparing(Listed::isAutomatic));
@@ -88,6 +93,26 @@ final class PeriodRevisions {
                 : new HadoopFiles(files, root)
                         .read(folder + "/" + found.get().name())
                         .map(json -> Json.read(json, Revision.class));
+    }
+
+    /** The number of a new one. One that is asked for skips those of the same change that have read other rows of another dataset. */
+    int next(long change) throws IOException {
+        int number = revision;
+        while (!isAutomatic && !isClosed && isTaken(change, number)) {
+            number++;
+        }
+        return number;
+    }
+
+    private boolean isTaken(long change, int number) throws IOException {
+        Optional<Revision> made = at(change, number).filter(found -> found.number() == number);
+        for (OtherRows other : made.flatMap(Revision::others).orElse(List.of())) {
+            if (new FollowedDataset(new HadoopFiles(files, root), other.dataset())
+                    .read(now -> other.differFrom(now.state()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Stream<Listed> listed() throws IOException {

@@ -354,6 +354,9 @@ public final class ReportJob implements AutoCloseable {
             basis.earlier().get().require(source::mayShow);
             outbox.withdrawnCopies()
                     .note(contract.dataset(), ending, basis.earlier().get().withdrawn(source::mayShow));
+        } else if (request.onFile().isEmpty()) {
+            source = source.revised(
+                    revisions(request, basis.form()).next(files.get().counted().change()), Map.of());
         }
         return fill(
                 request,
