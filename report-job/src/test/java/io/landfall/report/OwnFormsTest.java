@@ -281,6 +281,24 @@ class OwnFormsTest {
     }
 
     @Test
+    void aRussianTextHasDecimalCommasButNotInVersions() throws IOException {
+        TestRuns runs = new TestRuns(folder);
+        runs.declare(
+                "{name: t, logicalType: integer}, {name: p, logicalType: number}",
+                "columns: {time: t}, language: ru",
+                "");
+        FileRef file = runs.seal(
+                "a.csv",
+                Map.of("plan.ohms", "4.10", "plan.mass", "1.5 кг.", "plan.firmware", "2.10", "plan.day", "3.02.2026"),
+                "SELECT 0::BIGINT AS t, 1::DOUBLE AS p",
+                Map.of());
+        upload("rig", word("Насос|{{[ohms]}}|{{[mass]}}|{{[firmware]}}|{{[day]}}"), "rig");
+
+        assertThat(DocumentTexts.docx(runs.report(new ReportScope.FileReport(file))))
+                .contains("Насос|4,10|1,5 кг.|2.10|3.02.2026");
+    }
+
+    @Test
     void aMarkInAShapeIsAMistake() throws IOException {
         new OfficeSales(folder);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -173,21 +173,17 @@ final class MarkResults {
                     .findFirst();
         }
         try {
+            if (meaning instanceof FormMark.Parameter parameter
+                    && isUnrounded.test(mark)
+                    && line.files().number(parameter).isPresent()) {
+                return line.files().number(parameter);
+            }
             return mark.is(MarkWord.ROW_NUMBER)
                     ? Optional.of(number)
-                    : mark.meaning().flatMap(line.files()::of).map(value -> typed(mark, value));
+                    : mark.meaning().flatMap(line.files()::of);
         } catch (FormulaException e) { // two companions of a file differ in a parameter
             return figure(mark, new Value.Missing(e.mistake().message()));
         }
-    }
-
-    /** A workbook's SUM would pass over a parameter that is a text. A code such as 0042 stays one. */
-    private Object typed(WrittenMark mark, Object value) {
-        return mark.is(FormMark.Parameter.class)
-                        && isUnrounded.test(mark)
-                        && value.toString().matches("-?(0|[1-9]\\d{0,8})(\\.\\d{1,6})?")
-                ? new BigDecimal(value.toString())
-                : value;
     }
 
     /** The reason why a figure has no value stands in front of the document. */

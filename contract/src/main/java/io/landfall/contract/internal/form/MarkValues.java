@@ -12,11 +12,13 @@ import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,11 @@ public record MarkValues(
         Supplier<List<Judged>> limits) {
 
     private static final int MAX_NAMED = 10;
+
+    /** Names of parameters in which 2.10 is no quantity. */
+    private static final Pattern CODE = Pattern.compile(
+            "(?iu)№|(?<!\\p{L})(version|firmware|software|revision|serial|clause|верси|прошивк|ревизи|номер|пункт|методик"
+                    + "|(ver|rev|fw|no|id|code|date|код|гост|дата)(?!\\p{L}))");
 
     /**
      * A limit as one run was judged by it.
@@ -57,10 +64,12 @@ public record MarkValues(
     /** Empty if the mark has no value, or is of another kind. */
     public Optional<?> of(FormMark mark) {
         if (mark instanceof FormMark.Parameter parameter) {
-            return listed(files.stream()
-                    .flatMap(file ->
-                            new Parameters(file.parameters()).find(parameter.name(), contract.formulaNames()).stream())
-                    .map(value -> written(value.text(), language)));
+            boolean takesComma =
+                    language.equals("ru") && !CODE.matcher(parameter.name()).find();
+            return listed(texts(parameter)
+                    .map(text -> takesComma && Parameters.number(text).isPresent()
+                            ? text.replaceFirst("(?<=\\d)\\.", ",")
+                            : written(text, language)));
         }
         if (mark instanceof FormMark.OneLimit limit) {
             return limit.among(limits.get(), Judged::column, Judged::phase)
@@ -68,6 +77,20 @@ public record MarkValues(
                     .map(found -> found.values().get(limit.word()));
         }
         return mark instanceof FormMark.Fact fact ? fact(fact.word()) : Optional.empty();
+    }
+
+    /** A parameter for a workbook, whose SUM would pass over a text. A code such as 0042 is no number. */
+    public Optional<BigDecimal> number(FormMark.Parameter parameter) {
+        return listed(texts(parameter))
+                .filter(text -> text.matches("-?(0|[1-9]\\d{0,8})(\\.\\d{1,6})?"))
+                .map(BigDecimal::new);
+    }
+
+    private Stream<String> texts(FormMark.Parameter parameter) {
+        return files.stream()
+                .flatMap(file ->
+                        new Parameters(file.parameters()).find(parameter.name(), contract.formulaNames()).stream())
+                .map(Parameters.Value::text);
     }
 
     private Optional<?> fact(MarkWord word) {
