@@ -136,21 +136,22 @@ class ConsolidatedTest {
     @Test
     void anotherWorkbookGetsTrueHeadsAndPercentages() throws IOException {
         store(FileFormat.XLSX);
-        FormArchive saved =
-                upload(workbook("Board\n\nGoods|Sold for March|Points|Part|Unknown\nTea||0.0%|0.0%|0.0%\nAll"));
+        FormArchive saved = upload(
+                workbook("Board\n\nGoods|Sold for March|Points|Part|Unknown|Mean\nTea||0.0%|0.0%|0.0%|0.0%\nAll"));
         List<String> figures = List.of(
                 "SUM([Quantity])",
                 "SUM([Quantity]) / 7500 * 100",
                 "SUM([Price]) / SUM([Quantity])",
-                "SUM([Quantity]) - 59.2");
+                "SUM([Quantity]) - 59.2",
+                "SUM([Quantity] * 2) / SUM([Quantity])");
         List<FormColumns.Choice> chosen = FormColumns.in(saved).orElseThrow().columns().stream()
                 .map(column -> column.with(figures.get(column.index() - 1)))
                 .toList();
         upload(new FormColumns(chosen, List.of(), true).addedTo(saved));
 
         assertThat(TestSheets.lines(report("board"), 0))
-                .contains("Goods|Sold for Q1 2026|Points|Part|Unknown", "Tea|60|0.8%|116.7%|0.8")
-                .anyMatch(note -> note.startsWith("E4: the total may be a fraction"));
+                .contains("Goods|Sold for Q1 2026|Points|Part|Unknown|Mean", "Tea|60|0.8%|116.7%|0.8|2")
+                .anyMatch(note -> note.startsWith("E4, F4: the total may be a fraction"));
     }
 
     @Test

@@ -144,6 +144,10 @@ class ReportFiguresTest {
         plan.accept("c.csv", 1, "North", "2026-03-03T12:00", "'tea', 300, 1");
         assertThat(report(stock, Optional.empty())).startsWith("321");
         putInForce(plan, 2, yaml.replace("category: item", "category: item, last: [quantity]"));
+        assertThat(report(stock, Optional.empty())).startsWith("300");
+        try (Stream<Path> all = Files.walk(folder)) {
+            assertThat(all.map(path -> path.getFileName().toString())).contains("r2-c2-asked.json", "r3-c2-asked.json");
+        }
 
         assertThat(read)
                 .extracting(OtherRows::change, OtherRows::first, OtherRows::last)

@@ -89,7 +89,9 @@ final class FormTotals {
         if (arithmetic.matches(".*(\\*100\\b|\\b100\\*).*")) {
             return Optional.of(Percent.POINTS);
         }
-        if (arithmetic.matches(".*/(\\D|100\\b).*")) {
+        // A mean, weighted or not, is a quotient with the scale of its values.
+        boolean mayBeMean = arithmetic.matches("(?iu).*(\\*.*/|/(count|сч[её]т)).*");
+        if (arithmetic.matches(".*/100\\b.*") || (!mayBeMean && arithmetic.matches(".*/\\D.*"))) {
             return Optional.of(Percent.FRACTION);
         }
         return columns(formula).stream()

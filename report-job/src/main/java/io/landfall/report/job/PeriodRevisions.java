@@ -5,6 +5,7 @@ import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.store.ContractStore;
 import io.landfall.report.ledger.FollowedDataset;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.query.Extent;
@@ -95,7 +96,7 @@ final class PeriodRevisions {
                         .map(json -> Json.read(json, Revision.class));
     }
 
-    /** The number of a new one. One that is asked for skips those of the same change that have read other rows of another dataset. */
+    /** The number of a new one. One that is asked for skips those of the same change that have read other rows or rules of another dataset. */
     int next(long change) throws IOException {
         int number = revision;
         while (!isAutomatic && !isClosed && isTaken(change, number)) {
@@ -107,8 +108,9 @@ final class PeriodRevisions {
     private boolean isTaken(long change, int number) throws IOException {
         Optional<Revision> made = at(change, number).filter(found -> found.number() == number);
         for (OtherRows other : made.flatMap(Revision::others).orElse(List.of())) {
-            if (new FollowedDataset(new HadoopFiles(files, root), other.dataset())
-                    .read(now -> other.differFrom(now.state()))) {
+            HadoopFiles hdfs = new HadoopFiles(files, root);
+            if (!new ContractStore(hdfs).inForce(other.dataset()).equals(Optional.of(other.contract()))
+                    || new FollowedDataset(hdfs, other.dataset()).read(now -> other.differFrom(now.state()))) {
                 return true;
             }
         }

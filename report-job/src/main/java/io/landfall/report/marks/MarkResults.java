@@ -103,10 +103,10 @@ final class MarkResults {
             Stream.of("outdated", "doubts")
                     .flatMap(column -> Message.text(String.valueOf(summary.value(0, column))).ifAny().stream())
                     .forEach(queries::addWarning);
-            queries.unreadRemarks().forEach(queries::addWarning);
         } else {
             queries.warnOfFiles();
         }
+        queries.unreadRemarks().forEach(queries::addWarning);
     }
 
     private List<Line> lines(MarkTable table) {
