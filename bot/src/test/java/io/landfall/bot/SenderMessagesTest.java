@@ -202,6 +202,7 @@ class SenderMessagesTest {
                 3,
                 foreign,
                 Message.of("reading.answered").with("question", foreign).with("answer", "add"),
+                Message.of("reading.absent").with("columns", "'secret discount'"),
                 Message.of("note.unknown-columns").with("columns", "Remark"));
         restartAt("2026-03-01T13:01");
         offices.hdfs.write(

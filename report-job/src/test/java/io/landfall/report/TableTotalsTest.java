@@ -34,9 +34,15 @@ class TableTotalsTest {
 
         assertThat(sales.report(ALL))
                 .containsSequence(
+                        "Rows: 5",
+                        "The figures may be incomplete: see the warnings at the end.",
+                        "Totals",
+                        "Figure|Total",
                         "Amount|4,507.60",
                         "Quantity|47",
-                        "No file for March 2026: South.",
+                        "Numbers that are not added up")
+                .containsSubsequence(
+                        "Warnings",
                         "The change for March 2026 compares only senders who delivered both periods, and so leaves out: South."
                                 + " Amount without them: 2,500.00, before 1,100.10.")
                 .contains("Price (mean weighted by Quantity)|7.50|95.91|100.01") // 4,507.60 / 47
@@ -151,7 +157,8 @@ class TableTotalsTest {
         assertThat(sales.report(new ReportScope.FileReport(many)))
                 .containsSequence("P11|1|11.00|1.3", "All others|10|55.00|6.7", "Total|40|820.00|100.0")
                 .containsSequence("Date|Product|From|Amount", "2026-03-02|P40|South|40.00")
-                .contains("There are none.");
+                .containsSequence("There are no warnings.", "Totals")
+                .doesNotContain("By month", "By sender and month", "Warnings");
 
         sales.contract(
                 OfficeSales.CONTRACT.replace("category: product", "sums: []").replace("columns: {time: day},", ""));

@@ -26,6 +26,9 @@ public final class OwnMessages {
     private static final Set<String> TECHNICAL =
             Set.of("reading.differs", "reading.headers", "reading.quotes", "reading.spelling", "reading.defect");
 
+    /** Names optional columns, which the files of other senders may have brought. */
+    private static final String ABSENT_COLUMNS = "reading.absent";
+
     /** A file was declined in an answer. These have no values. */
     private static final Set<String> DECLINED = Set.of("foreign.refused", "replace.refused", "answer.same-rows");
 
@@ -70,7 +73,9 @@ public final class OwnMessages {
     }
 
     private static boolean isForeign(Message message) {
-        return FOREIGN.matcher(message.code()).matches() || inside(message).anyMatch(OwnMessages::isForeign);
+        return FOREIGN.matcher(message.code()).matches()
+                || message.code().equals(ABSENT_COLUMNS)
+                || inside(message).anyMatch(OwnMessages::isForeign);
     }
 
     private static Stream<Message> inside(Message message) {

@@ -81,6 +81,13 @@ record SeriesReaders(LocalCluster cluster, String dataset, SeriesModel model) {
                 FileSystem report =
                         FileSystems.newFileSystem(documents.iterator().next())) {
             String text = Files.readString(report.getPath("word/document.xml")).replaceAll("(<[^>]*>)+", "|");
+            if (model.byMonth().size() == 1) { // one month has no table of its own
+                assertThat(text)
+                        .containsPattern("\\|Figure\\|Total\\|[^|]+\\|" + total(model.rows()))
+                        .containsPattern("Period: \\|?"
+                                + model.byMonth().keySet().iterator().next());
+                return;
+            }
             assertThat(text).containsPattern("\\|Total\\|\\d+\\|" + total(model.rows()));
             model.byMonth()
                     .forEach((month, rows) -> assertThat(text)
