@@ -56,6 +56,7 @@
       @if(view.closed().isPresent())
         !{var closed = view.closed().get(); String at = texts.iso(closed.at());}
         <p><b><bdi>${texts.said(ChangeWords.by(Message.of("closing.closed").with("period", closed.period().inWords()), closed.by()))}</bdi></b> · <time datetime="${at}">${at}</time></p>
+        @if(closed.rereading().isPresent())<p class="hint">${texts.get("periods.rereading")}</p>@endif
         @if(closed.passed() > 0)
           <p class="message warning">${texts.get("periods.passed")} <a href="${address}/history?before=${closed.passed() + 1}">${texts.get("changes.number", Long.toString(closed.passed()))}</a></p>
         @endif

@@ -12,6 +12,8 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
+import io.landfall.contract.event.EventData;
+import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.ClosedPeriod;
@@ -25,6 +27,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.SecretCode;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,6 +115,60 @@ class PeriodsPageTest {
         start();
         report();
         assertThat(commands()).as("after a restart").isEmpty();
+    }
+
+    @Test
+    void thePageLearnsThatItsChangeWaits() throws Exception {
+        Message waits = Message.of("closing.waits").with("change", 7).with("moves", "February 2026");
+        offices.lone.publishWith(
+                offices.lone.bot.publishEvents(command -> offices.lone
+                        .bot
+                        .takeEvents()
+                        .take(new StageEvent(
+                                command.id() + "-result",
+                                command.key(),
+                                StageEvent.FLINK_JOB,
+                                command.time(),
+                                0,
+                                new EventData.CommandResult(
+                                        command.id(),
+                                        EventData.Outcome.DONE,
+                                        waits,
+                                        Optional.empty(),
+                                        Optional.empty()))))::publishWaiting);
+
+        HttpResponse<String> answer = offices.ask("POST", Offices.PAGE + "/edit", "changes=%5B%5D");
+
+        assertThat(answer.body()).contains("It waits as change 7");
+        assertThat(answer.headers().firstValue("Landfall-Held")).isPresent();
+    }
+
+    @Test
+    void noRevisionIsAskedForWhileFilesAreProcessedAgain() throws Exception {
+        ClosedPeriod.Rereading rereading = new ClosedPeriod.Rereading("", List.of("a-g1"));
+        close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "web:Anna", 1, 0, Optional.of(rereading)));
+        report();
+        assertThat(commands()).isEmpty();
+        assertThat(words("?period=2026-02")).contains("not final yet");
+
+        close(2, 0);
+        report();
+        assertThat(commands()).containsExactly("report 2026-02-01 2026-02-28");
+    }
+
+    @Test
+    void aRefusalRevisesOnlyAReportThatNamedTheWaitingFile() throws Exception {
+        Version kept = files.stored("february.csv", "North", 20);
+        for (String name : List.of("before.csv", "after.csv")) {
+            Version waiting = files.waiting(name, "North", kept);
+            close(1, 0);
+            report();
+            files.change(waiting.with(waiting.decision().to(Decision.Status.LEFT_OUT, "")));
+            report();
+            assertThat(commands())
+                    .filteredOn(command -> command.startsWith("report"))
+                    .containsExactly("report 2026-02-01 2026-02-28", "report 2026-02-01 2026-02-28 2");
+        }
     }
 
     @Test
@@ -279,11 +336,11 @@ class PeriodsPageTest {
     }
 
     private void close(long revised, long passed, HeldChange... held) {
-        Closing closing = new Closing(
-                List.of(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "web:Anna", revised, passed)),
-                List.of(),
-                List.of(held),
-                List.of());
+        close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "web:Anna", revised, passed), held);
+    }
+
+    private void close(ClosedPeriod period, HeldChange... held) {
+        Closing closing = new Closing(List.of(period), List.of(), List.of(held), List.of());
         files.history.commit(new Change(
                 files.history.state.number() + 1,
                 cause(Change.Kind.CLOSING),

@@ -8,6 +8,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.internal.history.Change.Kind;
+import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.History;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -154,6 +156,56 @@ class ClosingCommandsTest {
         assertThat(sales.state().closed().get(0).passed()).isZero();
     }
 
+    private static OfficeDataset withHeldFormula(String name) throws Exception {
+        String formula = "integer, customProperties: [{property: landfall.formula, value: 'DAY([day])'}]";
+        OfficeDataset sales = new OfficeDataset(job, hdfs, name)
+                .apply(OfficeDataset.contract(name, ADDITIONS).replace("integer", formula));
+        sales.put("a.csv", "id,day\nA,2026-03-02\n");
+        sales.put("b.csv", "id,day\nB,2026-03-05\n");
+        sales.done("close", "close", "period", "2026-03");
+        String edit = Json.text(List.of(Edit.of("amount", Attribute.FORMULA, "DAY([day]) * 10")));
+        assertThat(sales.done("save", "edit", "changes", edit))
+                .contains("Nothing has changed yet", "\"amount\" gets another unit or formula");
+        return sales;
+    }
+
+    @Test
+    void aNewFormulaTakesOneAcceptanceAndRevisesThePeriodAfterItsLastFile() throws Exception {
+        OfficeDataset sales = withHeldFormula("formula");
+        long held = held(sales);
+        assertThat(sales.rows()).isEqualTo("A=2 B=5");
+
+        sales.done("yes", "accept", "change", held);
+
+        assertThat(sales.rows()).isEqualTo("A=20 B=50");
+        assertThat(sales.state().doubted()).isEmpty();
+        List<ClosedPeriod> states = new ArrayList<>();
+        for (long number = held; number <= sales.state().number(); number++) {
+            new History(hdfs, "formula")
+                    .change(number)
+                    .orElseThrow()
+                    .closing()
+                    .ifPresent(closing -> states.addAll(closing.closed()));
+        }
+        assertThat(states)
+                .filteredOn(period -> period.rereading().isEmpty())
+                .extracting(ClosedPeriod::revised)
+                .containsExactly(sales.last(Kind.REPROCESSING).number());
+        assertThat(states).allMatch(period -> period.passed() == 0);
+    }
+
+    @Test
+    void aRefusedFormulaLeavesNothingThatWaits() throws Exception {
+        OfficeDataset sales = withHeldFormula("declined");
+        List<ClosedPeriod> signed = sales.state().closed();
+
+        sales.done("no", "undo", "change", held(sales));
+
+        assertThat(sales.rows()).isEqualTo("A=2 B=5");
+        assertThat(sales.state().doubted()).isEmpty();
+        assertThat(sales.state().closed()).isEqualTo(signed);
+    }
+
     @Test
     void sendersCanBeRenamedButNotJoined() throws Exception {
         String senders = ADDITIONS + ", {property: landfall.senders, value: [{name: North, files: [a.csv]%s}]}";
@@ -179,6 +231,13 @@ class ClosingCommandsTest {
         sales.done("no", "answer", "question", sales.question("a.csv"), "choice", "refuse");
         assertThat(Commits.of(hdfs).catchUp("retyped").claims()).isEmpty();
         assertThat(sales.rows()).isEqualTo("A=10");
+
+        sales.done("save", "edit", "changes", Json.text(List.of(Edit.of("", Attribute.SERIES, "overlapping"))));
+        sales.done("yes", "accept", "change", held(sales));
+        assertThat(sales.rows())
+                .as("refused rows do not come with other settings")
+                .isEqualTo("A=10");
+        assertThat(sales.state().closed().get(0).rereading()).isEmpty();
     }
 
     /** The last day has 30 and 35, and then only 35. Weighted by itself, the mean goes from 2,625 / 95 to 1,725 / 65. */

@@ -11,14 +11,17 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +55,7 @@ public final class PeriodReports {
     private final Clock clock;
     private final Moments moments = new Moments();
     private final AutomaticReports reports;
-    private final Map<String, List<ClosedPeriod>> seenClosed = new HashMap<>();
+    private final Map<String, Map<ClosedPeriod, Boolean>> seenClosed = new HashMap<>();
     private final Map<String, Seen> seen = new HashMap<>();
 
     /**
@@ -128,23 +131,41 @@ public final class PeriodReports {
 
     private void reportClosed(DatasetContract contract) {
         String dataset = contract.dataset();
-        List<ClosedPeriod> closed =
-                histories.read(dataset, DatasetState::closed).orElse(List.of());
-        if (closed.equals(seenClosed.getOrDefault(dataset, List.of()))) {
+        Map<ClosedPeriod, Boolean> closed =
+                histories.read(dataset, state -> reportable(state, contract)).orElse(Map.of());
+        if (closed.equals(seenClosed.getOrDefault(dataset, Map.of()))) {
             return;
         }
         Instant now = clock.instant();
         database.change(transaction -> {
             Set<String> reported = Set.copyOf(moments.names(transaction, "closed:" + dataset + ":"));
-            for (ClosedPeriod each : closed) {
+            closed.forEach((each, hasWaiting) -> {
                 String prefix = "closed:" + dataset + ":" + each.period().id() + ":";
-                if (!reported.contains(prefix + each.revised())) {
-                    keep(transaction, prefix, each.revised(), now);
+                // A report that names waiting files is made once more when all of them are refused.
+                String state = each.revised() + (hasWaiting ? ":waiting" : "");
+                if (!reported.contains(prefix + each.revised()) && !reported.contains(prefix + state)) {
+                    keep(transaction, prefix, state, now);
                     reports.closedPeriod(transaction, contract, days(each.period()), now);
                 }
-            }
+            });
         });
         seenClosed.put(dataset, closed);
+    }
+
+    /** The closed periods that await no new rows, each with whether a file of it waits for an answer. */
+    private static Map<ClosedPeriod, Boolean> reportable(DatasetState state, DatasetContract contract) {
+        Map<ClosedPeriod, Boolean> periods = new LinkedHashMap<>();
+        for (ClosedPeriod each : state.closed()) {
+            if (each.rereading().isEmpty()) {
+                TotalRules rules = TotalRules.of(contract);
+                periods.put(
+                        each,
+                        state.doubted().stream()
+                                .anyMatch(version -> version.status() == Status.WAITING
+                                        && rules.touches(version, days(each.period()))));
+            }
+        }
+        return periods;
     }
 
     private void look(DatasetContract contract, Instant now) {
@@ -197,13 +218,13 @@ public final class PeriodReports {
                                 .toList())
                 .orElseThrow();
         database.change(transaction -> {
-            keep(transaction, prefix, newest, now);
+            keep(transaction, prefix, Long.toString(newest), now);
             due.forEach(days -> reports.period(transaction, contract, days, now));
         });
     }
 
-    private void keep(Transaction transaction, String prefix, long number, Instant now) {
+    private void keep(Transaction transaction, String prefix, String state, Instant now) {
         moments.names(transaction, prefix).forEach(name -> moments.remove(transaction, name));
-        moments.keep(transaction, prefix + number, now);
+        moments.keep(transaction, prefix + state, now);
     }
 }

@@ -207,6 +207,9 @@ public final class WebCommands implements EventReaction, WebFeature {
         if (result.isEmpty()) {
             context.header("Location", "/commands/" + id).result(texts.get("no-answer"));
         } else {
+            if (result.get().coded().code().equals("closing.waits")) {
+                context.header("Landfall-Held", "true"); // so that the page does not go on to "saved"
+            }
             context.status(result.get().outcome() == Outcome.DONE ? HttpStatus.OK : HttpStatus.CONFLICT)
                     .result(texts.said(result.get().coded()));
         }

@@ -191,7 +191,8 @@ async function command(address, body, show = tell) {
     answer = await request(answer.headers.get("Location"));
   }
   show(await answer.text(), !answer.ok);
-  return answer.ok;
+  // A change that waits for a closed period is not done: its message stays on the page.
+  return answer.ok && !answer.headers.has("Landfall-Held");
 }
 
 /** Sends the command of a button or form, which gets the event "done" after a success. */

@@ -81,7 +81,7 @@ final class ClosedRows {
                 && !contract.series().flatMap(SeriesRules::dateColumn).equals(totals.time());
     }
 
-    private boolean reaches(Version version, CalendarPeriod period) {
+    boolean reaches(Version version, CalendarPeriod period) {
         return totals.touches(version, days(period));
     }
 

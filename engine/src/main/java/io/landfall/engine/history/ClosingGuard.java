@@ -3,6 +3,7 @@ package io.landfall.engine.history;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.ClosedPeriod;
+import io.landfall.contract.internal.history.ClosedPeriod.Rereading;
 import io.landfall.contract.internal.history.Closing;
 import io.landfall.contract.internal.history.Closing.Move;
 import io.landfall.contract.internal.history.DatasetState;
@@ -73,6 +74,7 @@ final class ClosingGuard {
                     number, cause, contract.sha256(), state.contract(), List.of(), List.of(), contract.moves()));
         } else if (step instanceof Step.Accept accept) {
             accept(pending, waiting(accept.held()));
+            beginRereading(accept.outdated());
         } else if (step instanceof Step.Decline decline) {
             settled.add(waiting(decline.held()).number());
         } else if (closed.isEmpty()) {
@@ -125,7 +127,11 @@ final class ClosingGuard {
     }
 
     private void check(Pending pending, Step step) throws IOException, ImpossibleStepException {
-        Pending before = guarded(pending);
+        Pending before = pending.fork(closed.values().stream()
+                .filter(period -> !wasAccepted(pending, period, step))
+                .map(ClosedPeriod::period)
+                .sorted(Comparator.comparing(CalendarPeriod::id))
+                .toList());
         Pending fork = isOfTopic(step) ? before.fork(List.of()) : before.fork();
         steps.take(fork, step);
         List<Move> moves = rows.moves(before, fork);
@@ -218,6 +224,56 @@ final class ClosingGuard {
         }
         settled.add(change.number());
         note(moves, true);
+    }
+
+    private void beginRereading(List<Version> outdated) {
+        closed.replaceAll((period, old) -> {
+            List<String> ids = outdated.stream()
+                    .filter(version -> rows.reaches(version, period))
+                    .map(Version::id)
+                    .toList();
+            return ids.isEmpty() ? old : old.revised(number, Optional.of(new Rereading(state.contract(), ids)));
+        });
+    }
+
+    /** Whether a step only brings the rows of an accepted contract. A correction that comes with them is a change of its own. */
+    private boolean wasAccepted(Pending pending, ClosedPeriod period, Step step) {
+        return step instanceof Step.Reread reread
+                && period.rereading()
+                        .filter(open -> open.versions().contains(reread.id()) && isAwaited(pending, open, reread.id()))
+                        .filter(open -> isMadeUnder(open, reread.version()))
+                        .isPresent()
+                && !WaitingCorrections.differ(pending.get(reread.id()), reread.version());
+    }
+
+    /** A later contract is in force only if it is harmless or accepted. */
+    private boolean isMadeUnder(Rereading open, Version version) {
+        return List.of(open.contract(), state.contract())
+                .contains(version.stored().contract());
+    }
+
+    /** False once a version has its new rows, and if a person must decide: its file has failed, or new rows of it wait or were refused. */
+    private boolean isAwaited(Pending pending, Rereading open, String id) {
+        return pending.find(id)
+                .filter(old -> pending.counts(old) && !isMadeUnder(open, old))
+                .filter(old -> pending.place(old.path())
+                        .filter(place -> place.outcome().isUnread())
+                        .isEmpty())
+                .filter(old -> pending.at(old.path()).stream()
+                        .filter(other -> other.rereads(old)
+                                && other.stored()
+                                        .sealedAt()
+                                        .isAfter(old.stored().sealedAt()))
+                        .noneMatch(other -> isMadeUnder(open, other) || !WaitingCorrections.differ(old, other)))
+                .isPresent();
+    }
+
+    /** Revises each period whose last awaited version is settled. */
+    void endRereading(Pending pending) {
+        closed.replaceAll((period, old) -> old.rereading()
+                .filter(open -> open.versions().stream().noneMatch(id -> isAwaited(pending, open, id)))
+                .map(any -> old.revised(number, Optional.empty()))
+                .orElse(old));
     }
 
     /** Takes a fork whose changes can't wait. */

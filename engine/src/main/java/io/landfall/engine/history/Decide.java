@@ -110,6 +110,7 @@ public final class Decide {
         Pending reviewed = guard.guarded(pending);
         reviewAccepted(state, before, reviewed, pending.touched());
         guard.pass(pending, reviewed);
+        guard.endRereading(pending);
         List<Version> versions = pending.touched().stream()
                 .map(pending::get)
                 .filter(version -> !state.version(version.id()).equals(Optional.of(version)))

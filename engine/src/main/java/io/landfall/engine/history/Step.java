@@ -100,8 +100,17 @@ public sealed interface Step {
     /** A contract waits. It is not in force, so its caller has found its effect. */
     record HoldContract(String sha256, List<Closing.Move> moves) implements Step {}
 
-    /** Carries out a held change. If its effect on closed periods is no longer the one shown, it is held anew. */
-    record Accept(long held) implements Step {}
+    /**
+     * Carries out a held change. If its effect on closed periods is no longer the one shown, it is held anew.
+     *
+     * @param outdated the versions that a held contract has processed again; their new rows need no further acceptance
+     */
+    record Accept(long held, List<Version> outdated) implements Step {
+        /** Of a change that is no contract. */
+        public Accept(long held) {
+            this(held, List.of());
+        }
+    }
 
     /** Leaves a held change out. */
     record Decline(long held) implements Step {}

@@ -90,6 +90,18 @@ public final class OutdatedRows {
         return outdated;
     }
 
+    /** Those of them that are processed again without a command. */
+    public List<Version> readable(String dataset, String contract) throws IOException {
+        KnownFiles files = new KnownFiles(hdfs);
+        List<Version> readable = new ArrayList<>();
+        for (Version version : under(contracts.of(dataset, contract))) {
+            if (canBeRead(files, version)) {
+                readable.add(version);
+            }
+        }
+        return readable;
+    }
+
     /** Whether its rows under this contract wait for a closed period, or were left out. */
     private static boolean wasOffered(DatasetState state, Version version, DatasetContract contract) {
         return state.versionsAt(version.path()).stream()

@@ -38,7 +38,7 @@ public record HeldChange(
     public Message effectInWords() {
         Message words = Closing.Move.inWords(moves);
         return cause.kind() == Change.Kind.CONTRACT
-                ? Message.of("closing.rules.effect").with("moves", words)
+                ? Message.of("closing.rules.stored").with("moves", words)
                 : words;
     }
 

@@ -5,6 +5,7 @@ import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.HeldChange;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ApplyContracts;
@@ -17,6 +18,7 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
 import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.Committed;
+import io.landfall.job.ledger.OutdatedRows;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -88,11 +90,12 @@ public final class AcceptChange implements Handler {
                 return OrderedChanges.reply(done, changes.commit(order, again, () -> List.of(now)));
             }
         }
+        List<Version> outdated = new OutdatedRows(hdfs, Commits.of(hdfs)).readable(dataset, held.subject());
         new ApplyContracts(hdfs, clock).accept(dataset, held.contract(), held.subject(), order.requestedBy());
         contracts.latest();
         Change.Cause cause = changes.cause(order, Change.Kind.CLOSING, done);
         return Answer.done(done)
-                .with(changes.commit(order, cause, () -> List.of(new Step.Accept(held.number()))))
+                .with(changes.commit(order, cause, () -> List.of(new Step.Accept(held.number(), outdated))))
                 .with(Commits.of(hdfs).catchUp(dataset));
     }
 }

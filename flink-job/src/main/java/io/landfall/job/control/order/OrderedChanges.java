@@ -80,7 +80,10 @@ public final class OrderedChanges {
     }
 
     private static Message waits(long change, HeldChange held) {
-        return Message.of("closing.waits").with("change", change).with("moves", held.effectInWords());
+        Message moves = held.cause().kind() == Change.Kind.CONTRACT
+                ? Message.all(List.of(held.effectInWords(), held.cause().reason()))
+                : held.effectInWords();
+        return Message.of("closing.waits").with("change", change).with("moves", moves);
     }
 
     /** What was done, with the number and the effect of its change. */
