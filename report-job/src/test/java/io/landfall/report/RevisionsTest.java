@@ -90,6 +90,18 @@ class RevisionsTest {
     }
 
     @Test
+    void anOpenPeriodGetsItsNextNumberOnlyIfItsRowsHaveChanged() throws IOException {
+        ReportOutcome.Ready first = (ReportOutcome.Ready) report(3, 0, PeriodCommands.PREFIX);
+        history.accept("april.csv", 1, "East", "2026-04-01T08:00", "'Jam', 50000, 1");
+        assertThat(report(4, 0, PeriodCommands.PREFIX)).isEqualTo(first);
+
+        history.accept("late.csv", 1, "South", "2026-03-20T08:00", "'Jam', 300, 1");
+        assertThat(DocumentTexts.docx(document(report(5, 0, PeriodCommands.PREFIX))))
+                .startsWith("Quantity 321")
+                .anyMatch(text -> text.startsWith("Revision 2. Since revision 1"));
+    }
+
+    @Test
     void aClosedPeriodHasRevisionsAndNamesOfItsOwn() throws IOException {
         String closing = PeriodCommands.PREFIX + "0-" + PeriodCommands.CLOSED;
         Path first = document(report(1, 0, closing));

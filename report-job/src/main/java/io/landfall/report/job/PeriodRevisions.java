@@ -1,6 +1,8 @@
 package io.landfall.report.job;
 
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.json.Json;
@@ -35,6 +37,7 @@ final class PeriodRevisions {
     private final int revision;
     private final boolean isAutomatic;
     private final boolean isClosed;
+    private final boolean isOnChange;
 
     /**
      * What a revision was made with.
@@ -42,6 +45,7 @@ final class PeriodRevisions {
      * @param contract its SHA-256
      * @param savedForm the number of the form's version; 0 for an installed form
      * @param closed whether it is of a closed period, whose revisions have numbers of their own
+     * @param reportId empty if 1.2 made it
      */
     record Revision(
             int number,
@@ -50,7 +54,8 @@ final class PeriodRevisions {
             int savedForm,
             Optional<Movements.Since> since,
             boolean closed,
-            Optional<List<OtherRows>> others) {}
+            Optional<List<OtherRows>> others,
+            Optional<String> reportId) {}
 
     private record Listed(String name, int number, long change, boolean isAutomatic, boolean isClosed) {}
 
@@ -66,6 +71,25 @@ final class PeriodRevisions {
         this.revision = extent.revision();
         this.isAutomatic = request.command().orElse("").startsWith(ReportReady.AUTOMATIC);
         this.isClosed = PeriodCommands.isOfClosedPeriod(request.command());
+        this.isOnChange = PeriodCommands.openPeriod(request.command()).isPresent();
+    }
+
+    /** The id of the last automatic report if no row of some days has changed since. */
+    Optional<String> current(History history, Days days) throws IOException {
+        long shown = listed().filter(Listed::isAutomatic)
+                .mapToLong(Listed::change)
+                .max()
+                .orElse(0);
+        if (shown == 0 || shown > history.state().number()) {
+            return Optional.empty();
+        }
+        for (long number = history.state().number(); number > shown; number--) {
+            if (history.change(number).orElseThrow().effect().slices().stream()
+                    .anyMatch(slice -> slice.span().isEmpty() || days.mayHave(slice.span()))) {
+                return Optional.empty();
+            }
+        }
+        return at(shown).flatMap(Revision::reportId);
     }
 
     /** The one before the requested one. An automatic report follows the automatic one, which its readers have got. */
@@ -98,6 +122,15 @@ final class PeriodRevisions {
 
     /** The number of a new one. One that is asked for skips those of the same change that have read other rows or rules of another dataset. */
     int next(long change) throws IOException {
+        if (isOnChange) { // commands that gave way leave no gaps
+            return Math.min(
+                    revision,
+                    1
+                            + listed().filter(Listed::isAutomatic)
+                                    .mapToInt(Listed::number)
+                                    .max()
+                                    .orElse(0));
+        }
         int number = revision;
         while (!isAutomatic && !isClosed && isTaken(change, number)) {
             number++;

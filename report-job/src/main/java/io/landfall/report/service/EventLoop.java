@@ -166,7 +166,8 @@ public final class EventLoop {
     /** One that is served before its turn is served again after a restart, with the same result. */
     private void serve(Waiting record, ExecutorService worker) {
         boolean isInTurn = waiting.isOldest(record);
-        if (record.event().isPresent() && !isServed(record.event().get(), new KeptAttempts(record, isInTurn), worker)) {
+        Optional<StageEvent> event = waiting.toServe(record);
+        if (event.isPresent() && !isServed(event.get(), new KeptAttempts(record, isInTurn), worker)) {
             running.set(false);
         } else if (isInTurn) {
             waiting.remove(record);

@@ -43,7 +43,7 @@ sealed interface ReportTrigger {
     /** A command that changes a saved form. */
     record FormChange(String id, Command command) implements ReportTrigger {}
 
-    /** An invalid command, with the reply to publish. */
+    /** A command that is invalid or gives way, with the reply to publish. */
     record Refused(StageEvent answer) implements ReportTrigger {}
 
     /** An event that is not relevant for reports. */

@@ -4,13 +4,14 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.total.PeriodCommands;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/** The records that were read and are not committed yet. What a person asks for goes before what is made by itself. */
+/** The records that were read and are not committed yet. What a person asks for goes first, then the reports of closed periods. */
 final class WaitingRecords {
     /** So many are read ahead of commands, and as many of other events. */
     private static final int MAX_RECORDS = 500;
@@ -19,10 +20,12 @@ final class WaitingRecords {
 
     /** A record; its event is empty if there is nothing (left) to do but to commit it. */
     record Waiting(TopicPartition partition, long offset, Optional<StageEvent> event) {
+        private Optional<String> command() {
+            return event.filter(own -> own.data() instanceof EventData.Command).map(StageEvent::id);
+        }
+
         private boolean isOfPerson() {
-            return event.filter(own ->
-                            own.data() instanceof EventData.Command && !own.id().startsWith(ReportReady.AUTOMATIC))
-                    .isPresent();
+            return command().filter(id -> !id.startsWith(ReportReady.AUTOMATIC)).isPresent();
         }
     }
 
@@ -52,7 +55,22 @@ final class WaitingRecords {
                 .filter(record -> record.event().isEmpty() && isOldest(record))
                 .findFirst()
                 .or(() -> records.stream().filter(Waiting::isOfPerson).findFirst())
+                .or(() -> records.stream()
+                        .filter(record -> PeriodCommands.isOfClosedPeriod(record.command()))
+                        .findFirst())
                 .orElse(records.get(0));
+    }
+
+    /** The event of a record, or only its result if it gives way. The newer record is not committed yet, so a restart finds it. */
+    Optional<StageEvent> toServe(Waiting record) {
+        Optional<String> period = PeriodCommands.openPeriod(record.command());
+        boolean givesWay = period.isPresent()
+                && records.stream()
+                        .skip(records.indexOf(record))
+                        .map(Waiting::command)
+                        .anyMatch(later -> !later.equals(record.command())
+                                && PeriodCommands.openPeriod(later).equals(period));
+        return record.event().map(event -> givesWay ? ReportEvents.covered(event.id(), event.time()) : event);
     }
 
     /** Whether no earlier record of its partition waits, so that its offset may be committed. */

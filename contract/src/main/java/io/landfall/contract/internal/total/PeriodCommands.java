@@ -13,6 +13,13 @@ public final class PeriodCommands {
 
     private PeriodCommands() {}
 
+    /** What the ids of the {@code onChange} reports of one dataset and period share; empty for other commands. */
+    public static Optional<String> openPeriod(Optional<String> commandId) {
+        return commandId
+                .filter(id -> id.startsWith(PREFIX) && !isOfClosedPeriod(commandId))
+                .map(id -> id.substring(0, id.lastIndexOf('-')));
+    }
+
     public static boolean isOfClosedPeriod(Optional<String> commandId) {
         return commandId
                 .filter(id -> id.startsWith(PREFIX) && id.contains("-" + CLOSED))
