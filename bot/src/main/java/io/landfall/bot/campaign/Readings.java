@@ -5,9 +5,9 @@ import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.Field;
 import io.landfall.bot.totals.PublishedTable;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.formula.LimitWords;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
-import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -15,8 +15,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes values and times of a recording for people.
@@ -88,18 +87,8 @@ public record Readings(DatasetContract contract, Field.Kind axis, Texts texts) {
 
     /** What a limit demands, without its channel. */
     public String demand(RunLimits.Judged limit) {
-        List<String> parts = new ArrayList<>();
-        limit.atLeast().ifPresent(least -> parts.add(texts.get("campaign.at-least", value(least))));
-        limit.atMost().ifPresent(most -> parts.add(texts.get("campaign.at-most", value(most))));
-        if (!limit.phase().isEmpty()) {
-            parts.add(texts.get("campaign.in-phase", limit.phase()));
-        }
-        if (limit.seconds() > 0) {
-            parts.add(texts.get("campaign.lasting", value(limit.seconds())));
-        }
-        limit.allowedGap()
-                .ifPresent(gap -> parts.add(texts.said(Message.of("verdict.allowed-gap")
-                        .with("seconds", BigDecimal.valueOf(gap).stripTrailingZeros()))));
-        return String.join(", ", parts);
+        Optional<String> phase = Optional.of(limit.phase()).filter(name -> !name.isEmpty());
+        LimitWords words = new LimitWords(limit.atLeast(), limit.atMost(), limit.seconds(), phase, limit.allowedGap());
+        return texts.said(words.whole());
     }
 }

@@ -2,7 +2,6 @@ package io.landfall.bot.contracts;
 
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.edit.Attribute;
@@ -15,14 +14,12 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.source.ApiSource;
 import io.landfall.contract.source.TopicSource;
+import io.landfall.engine.validation.PlainValues;
 import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,8 +57,9 @@ public final class RuleWords {
         if (column.required()) {
             rules.add(texts.get("must.required"));
         }
-        column.minimum().ifPresent(least -> rules.add(texts.get("must.minimum", texts.value(value(column, least)))));
-        column.maximum().ifPresent(most -> rules.add(texts.get("must.maximum", texts.value(value(column, most)))));
+        Function<BigDecimal, String> shown = bound -> texts.value(PlainValues.bound(column.type(), bound));
+        column.minimum().ifPresent(least -> rules.add(texts.get("must.minimum", shown.apply(least))));
+        column.maximum().ifPresent(most -> rules.add(texts.get("must.maximum", shown.apply(most))));
         column.minimumFrom().ifPresent(key -> rules.add(texts.get("must.minimum", key)));
         if (column.isLimitedByArrival()) {
             rules.add(texts.get("must.arrival"));
@@ -110,23 +108,6 @@ public final class RuleWords {
                                 "source.api",
                                 ((ApiSource) source).host(),
                                 texts.duration(((ApiSource) source).every())));
-    }
-
-    /** Days and times have limits as they are stored. */
-    private static String value(Column column, BigDecimal limit) {
-        if (column.type() instanceof ColumnType.Date) {
-            return LocalDate.ofEpochDay(limit.longValue()).toString();
-        }
-        if (column.type() instanceof ColumnType.Time) {
-            return LocalTime.MIDNIGHT.plus(limit.longValue(), ChronoUnit.MICROS).toString();
-        }
-        if (column.type() instanceof ColumnType.Timestamp) {
-            return Instant.EPOCH
-                    .plus(limit.longValue(), ChronoUnit.MICROS)
-                    .toString()
-                    .replaceAll("Z$", "");
-        }
-        return limit.toPlainString();
     }
 
     /** The headers of a column in files, other than its title. */

@@ -181,19 +181,14 @@ public record ShownItems(Attributes values, List<DatasetContract> others, Texts 
 
     private Item rule(int place) {
         Rule rule = contract().evaluation().rules().get(place);
+        String formula = texts.formula(rule.formula());
         String broken = rule.rejects() ? "reject" : "warn";
         return new Item(
                 Integer.toString(place),
                 rule.name().orElse(""),
                 rule.formula(),
                 texts.get("formulas.field.broken") + " " + texts.get("formulas." + broken),
-                Map.of(
-                        "formula",
-                        texts.formula(rule.formula()),
-                        "name",
-                        rule.name().orElse(""),
-                        "broken",
-                        broken));
+                Map.of("formula", formula, "name", rule.name().orElse(""), "broken", broken));
     }
 
     private Item limit(int place) {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Values as texts that do not depend on the spelling of a file. Times are those of their column's zone. */
-final class PlainValues {
+public final class PlainValues {
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
 
     private PlainValues() {}
@@ -37,6 +37,11 @@ final class PlainValues {
             return Double.isFinite(value) ? plain(BigDecimal.valueOf(value)) : Double.toString(value);
         }
         return of(type, ((ColumnVector.Longs) vector).value(0));
+    }
+
+    /** A column's minimum or maximum. */
+    public static String bound(ColumnType type, BigDecimal bound) {
+        return type.hasDate() || type instanceof ColumnType.Time ? of(type, bound.longValue()) : bound.toPlainString();
     }
 
     private static String of(ColumnType type, long value) {

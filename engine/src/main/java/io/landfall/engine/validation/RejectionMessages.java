@@ -6,12 +6,6 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.value.TimeTypes;
 import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,27 +55,7 @@ final class RejectionMessages {
     }
 
     private static String bound(ColumnType type, Optional<BigDecimal> bound) {
-        return bound.map(value -> {
-                    if (type instanceof ColumnType.Date) {
-                        return LocalDate.ofEpochDay(value.longValue()).toString();
-                    }
-                    if (type instanceof ColumnType.Time) {
-                        return LocalTime.ofNanoOfDay(value.longValue() * 1_000).toString();
-                    }
-                    return type instanceof ColumnType.Timestamp timestamp
-                            ? time(timestamp.zone(), value.longValue())
-                            : value.toPlainString();
-                })
-                .orElse("");
-    }
-
-    /** A stored timestamp in the column's time zone. */
-    private static String time(String zone, long micros) {
-        return Instant.EPOCH
-                .plus(micros, ChronoUnit.MICROS)
-                .atZone(zone.isEmpty() ? ZoneOffset.UTC : ZoneId.of(zone))
-                .toLocalDateTime()
-                .toString();
+        return bound.map(value -> PlainValues.bound(type, value)).orElse("");
     }
 
     private Message wrongType(String name, ColumnType type, String value) {

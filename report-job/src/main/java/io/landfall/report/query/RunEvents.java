@@ -1,5 +1,6 @@
 package io.landfall.report.query;
 
+import io.landfall.contract.internal.formula.LimitWords;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.message.Message;
 import io.landfall.report.query.RunResults.Found;

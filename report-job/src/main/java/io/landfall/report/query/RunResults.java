@@ -1,6 +1,7 @@
 package io.landfall.report.query;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.internal.formula.LimitWords;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.report.curated.PartReader;

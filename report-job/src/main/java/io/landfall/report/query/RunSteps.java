@@ -5,13 +5,12 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PreprocessStep;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.FormulaWords;
-import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.internal.formula.LimitWords;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.report.ledger.SourceFile;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -124,7 +123,11 @@ record RunSteps(ReportSource source) {
                                 .filter(text -> !text.isBlank())
                                 .map(text -> file(contract, text)),
                         all.rules().stream().map(rule -> new Step(Kind.RULE, "", FormulaWords.of(rule))),
-                        all.limits().stream().map(RunSteps::limit))
+                        all.limits().stream()
+                                .map(limit -> new Step(
+                                        Kind.LIMIT,
+                                        limit.column(),
+                                        LimitWords.of(limit).whole())))
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -137,16 +140,6 @@ record RunSteps(ReportSource source) {
                 Message.of("run-report.sql")
                         .with("dataset", contract.dataset())
                         .with("hash", FileRef.idOf(contract.dataset(), text).substring(0, HASH_LENGTH)));
-    }
-
-    private static Step limit(Limit limit) {
-        LimitWords words = new LimitWords(
-                limit.atLeast().map(BigDecimal::doubleValue),
-                limit.atMost().map(BigDecimal::doubleValue),
-                limit.seconds().doubleValue(),
-                limit.phase(),
-                limit.gap().map(BigDecimal::doubleValue));
-        return new Step(Kind.LIMIT, limit.column(), words.whole());
     }
 
     private static Step step(PreprocessStep step) {

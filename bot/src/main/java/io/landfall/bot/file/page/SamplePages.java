@@ -10,7 +10,6 @@ import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.web.WorkerAnswers;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
-import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -21,8 +20,6 @@ import io.landfall.engine.worker.NoAnswerException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /** The first stored rows of a file. The worker reads them once; they lie on HDFS as long as people may look at them. */
 public final class SamplePages implements WebFeature {
@@ -62,14 +59,7 @@ public final class SamplePages implements WebFeature {
             message = write(context, file);
             sample = read(file);
         }
-        Optional<DatasetContract> contract = datasets.contract(file.dataset());
-        Predicate<String> isFraction =
-                name -> contract.isPresent() && contract.get().reading().isFraction(name);
-        UnaryOperator<String> titles = datasets.columnTitles(file.dataset());
-        Pages.show(
-                context,
-                "rows",
-                Map.of("sample", sample, "message", message, "titles", titles, "isFraction", isFraction));
+        Pages.show(context, "rows", Map.of("sample", sample, "message", message, "datasets", datasets, "file", file));
     }
 
     /** Returns what came of it; nothing if the page should ask again. */

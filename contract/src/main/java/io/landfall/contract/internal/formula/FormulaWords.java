@@ -1,7 +1,6 @@
 package io.landfall.contract.internal.formula;
 
 import io.landfall.contract.message.Message;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Describes steps, rules and limits for people. */
@@ -51,17 +50,7 @@ public final class FormulaWords {
 
     /** A limit on the column with this title. */
     public static Message of(Limit limit, String title) {
-        List<Message> parts = new ArrayList<>();
-        limit.atLeast()
-                .ifPresent(least -> parts.add(Message.of("formula.at-least").with("value", least.toPlainString())));
-        limit.atMost().ifPresent(most -> parts.add(Message.of("formula.at-most").with("value", most.toPlainString())));
-        limit.phase()
-                .ifPresent(phase -> parts.add(Message.of("formula.in-phase").with("phase", phase)));
-        if (limit.seconds().signum() > 0) {
-            parts.add(Message.of("formula.limit-for")
-                    .with("seconds", limit.seconds().toPlainString()));
-        }
-        limit.gap().ifPresent(gap -> parts.add(Message.of("verdict.allowed-gap").with("seconds", gap)));
+        Message parts = LimitWords.of(limit).whole();
         return Message.of("formula.limit").with("column", title).with("parts", parts);
     }
 }

@@ -1,4 +1,4 @@
-package io.landfall.report.query;
+package io.landfall.contract.internal.formula;
 
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
@@ -8,15 +8,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A limit as tables and charts write it, without its channel. */
-record LimitWords(
+/** A limit as pages, tables and charts write it, without its channel. */
+public record LimitWords(
         Optional<Double> atLeast,
         Optional<Double> atMost,
         double seconds,
         Optional<String> phase,
         Optional<Double> gap) {
 
-    Message whole() {
+    public static LimitWords of(Limit limit) {
+        return new LimitWords(
+                limit.atLeast().map(BigDecimal::doubleValue),
+                limit.atMost().map(BigDecimal::doubleValue),
+                limit.seconds().doubleValue(),
+                limit.phase(),
+                limit.gap().map(BigDecimal::doubleValue));
+    }
+
+    public Message whole() {
         List<Message> parts = new ArrayList<>();
         atLeast.ifPresent(bound -> parts.add(Message.of("formula.at-least").with("value", plain(bound))));
         atMost.ifPresent(bound -> parts.add(Message.of("formula.at-most").with("value", plain(bound))));
@@ -28,22 +37,22 @@ record LimitWords(
         return Message.of("common.list").with("items", parts);
     }
 
-    Message lower() {
+    public Message lower() {
         return new LimitWords(atLeast, Optional.empty(), seconds, phase, Optional.empty()).whole();
     }
 
-    Message upper() {
+    public Message upper() {
         return new LimitWords(Optional.empty(), atMost, seconds, phase, Optional.empty()).whole();
     }
 
     /** How far a value is beyond the bounds; not positive within them. */
-    double excess(double value) {
+    public double excess(double value) {
         return Math.max(
                 value - atMost.orElse(Double.POSITIVE_INFINITY), atLeast.orElse(Double.NEGATIVE_INFINITY) - value);
     }
 
     /** The usual decimals of a value, or more: 2.5003 must not read as its limit of 2.5, nor 2.4996 as beyond 2.4997. */
-    int digitsOf(double value, int usual) {
+    public int digitsOf(double value, int usual) {
         BigDecimal exact = plain(value);
         return IntStream.rangeClosed(usual, exact.scale())
                 .filter(digits ->
@@ -52,7 +61,7 @@ record LimitWords(
                 .orElse(usual);
     }
 
-    static BigDecimal plain(double number) {
+    public static BigDecimal plain(double number) {
         return BigDecimal.valueOf(number).stripTrailingZeros();
     }
 }
