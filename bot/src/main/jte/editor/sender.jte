@@ -4,10 +4,11 @@
 @param Texts texts
 @param EditorForm form
 @param JsonNode sender
-<div class="card" data-sender="${sender.toString()}">
+<details class="column" data-sender="${sender.toString()}" open="${sender.isEmpty()}">
+  <summary><b><bdi>${sender.path("name").asText(texts.get("editor.sender.new"))}</bdi></b></summary>
   <div class="fields">
     <label>${texts.get("editor.sender.name")}<input type="text" data-member="name" value="${sender.path("name").asText()}" required maxlength="60"></label>
-    <label>${texts.get("editor.sender.files")}<input type="text" data-member="files" value="${form.patterns(sender)}"></label>
+    <label>${texts.get("editor.sender.files")}<input type="text" data-member="files"></label>
     <label>${texts.get("editor.sender.column")}<select data-member="column">@template.editor.options(form.columnsOf(".*"), sender.path("column").asText())</select></label>
     <label>${texts.get("editor.sender.test")}<select data-member="test">
       <option value="startsWith">${texts.get("editor.sender.starts")}</option>
@@ -19,4 +20,4 @@
     <label><input type="checkbox" data-member="expected" checked="${sender.path("expected").asBoolean(true)}">${texts.get("editor.sender.expected")}</label>
     <button type="button" class="danger" data-remove>${texts.get("editor.remove")}</button>
   </p>
-</div>
+</details>

@@ -5,8 +5,11 @@
 @import io.landfall.contract.edit.Attribute
 @param Texts texts
 @param EditorForm form
-<p class="hint">${texts.get("editor.senders")}</p>
 <div data-set="senders">
+  <div class="fields">
+    <label>${texts.get("editor.senders.list")}<textarea id="sender-list" rows="5" spellcheck="false"></textarea></label>
+    <p class="hint">${texts.get("editor.senders")}</p>
+  </div>
   @for(JsonNode sender : form.values().of(Attribute.SENDERS).to())
     @template.editor.sender(texts, form, sender)
   @endfor

@@ -27,6 +27,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
+import io.landfall.contract.sender.Senders;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
@@ -199,6 +200,35 @@ final class EditorInTheBrowserTest {
                         List.of()));
         assertThat(editor.contract().overview().summaries().first()).containsExactly("tons");
         assertThat(editor.contract().overview().sums()).isEmpty();
+    }
+
+    @Test
+    void recognisesPastedSendersByWholeWordsOfFileNames() throws Exception {
+        open("ru", "/datasets/harvest/edit");
+        browser.driver()
+                .executeScript(
+                        "arguments[0].value = arguments[1]",
+                        browser.await("#sender-list"),
+                        "1. Омск\nТомск\tДоп. офис\n\nомск\nТок 1,\nТок 12\n07\nСПК «Луч» [юг]");
+        click("#check");
+        ContractEditor edited = applied(answer("try"));
+        browser.await("#save");
+
+        Senders senders = edited.contract().senders();
+        assertThat(senders.names()).containsExactly("Омск", "Томск", "Ток 1", "Ток 12", "07", "СПК «Луч» [юг]");
+        Map.of(
+                        "Урожай ОМСК 2026-07.csv", "Омск",
+                        "tomsk202607.csv", "Томск",
+                        "ток_1.csv", "Ток 1",
+                        "Ток 12 (испр).csv", "Ток 12",
+                        "07/июль.csv", "07",
+                        "СПК Луч юг.csv", "СПК «Луч» [юг]",
+                        "Омский 2026-07.csv", "")
+                .forEach((path, name) -> assertThat(senders.ofPath(path).orElse("")).as(path).isEqualTo(name));
+        putIntoForce(2, edited);
+        open("ru", "/datasets/harvest/edit");
+        click("[data-sender] summary");
+        assertThat(browser.await("[data-member=files]").getDomProperty("value")).isEqualTo("\"омск\"; \"omsk\"");
     }
 
     private static void fillIn(String minimum) {
@@ -553,6 +583,7 @@ final class EditorInTheBrowserTest {
         choose("[data-member=kind]", "snapshots");
         choose("[data-member=date]", "file");
         click("[data-member=dateColumn]");
+        click("[data-sender] summary");
         browser.await("[data-sender] [data-member=name]").sendKeys("-2");
         assertThat(PageFit.problems(browser, "series")).isEmpty();
         click("#check");

@@ -1,11 +1,9 @@
 package io.landfall.bot.contracts;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
-import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.EditWords;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
@@ -93,13 +91,6 @@ public final class EditorForm {
     /** A list, with one item in each line. */
     public String lines(String column, Attribute attribute) {
         return String.join("\n", values.of(column, attribute).texts());
-    }
-
-    /** The patterns of a sender's files. A part of the name is shown without the stars around it, which editor.js adds again. */
-    public String patterns(JsonNode sender) {
-        return Edit.of("", Attribute.SENDERS, sender.path("files")).texts().stream()
-                .map(glob -> glob.replaceFirst("^\\*([^*?{\\[]+)\\*$", "$1"))
-                .collect(Collectors.joining("; "));
     }
 
     /** Values with their names; the empty one has the text with this key. */

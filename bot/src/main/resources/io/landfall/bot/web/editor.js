@@ -15,11 +15,59 @@
   const decimalSign = (0.5).toLocaleString(document.documentElement.lang)[1];
   const LIMITS = "[data-set=minimum], [data-set=maximum]";
 
+  /** The glob for a whole word of a file's name: "Омск" is not in Томск.csv, nor "Shop 1" in Shop 12.csv. */
+  function wordGlob(word) {
+    const border = (end) => (/\d/.test(end) ? "[!0-9]" : "[!a-zа-яё]");
+    return `{,*${border(word[0])}}${word.replaceAll(" ", "?")}${border(word.at(-1))}*`;
+  }
+
+  /** People write a part of a file's name as it is, a whole word in quotes, or a glob. */
+  function globOf(written) {
+    if (/^".+"$/.test(written)) {
+      return wordGlob(written.slice(1, -1));
+    }
+    return /[*?{[]/.test(written) ? written : `*${written}*`;
+  }
+
+  /** The reverse of globOf. */
+  function writtenGlob(glob) {
+    const word = glob.replace(/^.*\}|\[[^[]*$/g, "").replaceAll("?", " ");
+    return [`"${word}"`, glob.slice(1, -1)].find((written) => written && globOf(written) === glob) ?? glob;
+  }
+
+  const CYRILLIC = "абвгдеёжзийклмнопрстуфхцчшщъыьэюя";
+  const LATIN = "a,b,v,g,d,e,e,zh,z,i,y,k,l,m,n,o,p,r,s,t,u,f,kh,ts,ch,sh,shch,,y,,e,yu,ya".split(",");
+
+  /** A sender whose files have their name, also in Latin letters. A number or a single letter could be anything there. */
+  function namedSender(name) {
+    const word = name.toLowerCase().replace(/[^\p{L}\p{M}\p{N}]/gu, " ").trim().replace(/ {2,}/g, "*");
+    const latin = [...word].map((letter) => LATIN[CYRILLIC.indexOf(letter)] ?? letter).join("");
+    return { name, files: word.length > 1 && /\p{L}/u.test(word) ? [...new Set([word, latin])].map(wordGlob) : undefined };
+  }
+
+  /** The names in a list: its lines, the first column of a pasted table, or the items of its only line. */
+  function listedNames(list) {
+    const lines = split(list.normalize(), "\n");
+    const items = lines.length === 1 ? split(lines[0], /[,;\t]/) : lines.map((line) => line.split("\t")[0]);
+    return items.map((item) => item.replace(/^(\d+[.)]|[-–•])\s+|[,;\s]+$/g, "")).filter(Boolean);
+  }
+
+  /** Those who have a card, and those of the list who have none. */
+  function senders(within) {
+    const found = all("[data-sender]", within).map(sender);
+    for (const name of listedNames(within.querySelector("#sender-list").value)) {
+      if (!found.some((other) => other.name.toLowerCase() === name.toLowerCase())) {
+        found.push(namedSender(name));
+      }
+    }
+    return found;
+  }
+
   /** What the page has no field for, such as the folder, stays as it was. */
   function sender(card) {
     const before = JSON.parse(card.dataset.sender);
     const { name, files, column, test, text, expected } = members(card);
-    const globs = split(files, ";").map((part) => (/[*?{[]/.test(part) ? part : `*${part}*`));
+    const globs = split(files, ";").map(globOf);
     const patterns = files === member(card, "files").defaultValue ? before.files : globs;
     return {
       ...before,
@@ -85,7 +133,7 @@
   function valueOf(element) {
     switch (element.dataset.set) {
       case "senders":
-        return all("[data-sender]", element).map(sender);
+        return senders(element);
       case "series":
         return series();
       case "fixed-form":
@@ -259,6 +307,9 @@
   const zones = new Set([zone?.value || new Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")]);
   zone?.replaceChildren(...[...zones].map((name) => new Option(name)));
   all("[data-column]").forEach(showType);
+  for (const card of all("[data-sender]")) {
+    member(card, "files").defaultValue = [JSON.parse(card.dataset.sender).files ?? []].flat().map(writtenGlob).join("; ");
+  }
   remember(all("[data-set]"));
   needsCheck();
 
