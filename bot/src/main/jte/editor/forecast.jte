@@ -13,9 +13,6 @@
     <p class="hint" role="status" data-keep data-key="${contract.sha256() + survey.stamp()}" data-forecast="/datasets/${contract.dataset()}/try">${texts.get("proposal.calculating")}</p>
   @else
     !{Forecast forecast = survey.forecast().get();}
-    @if(forecast.files() < survey.paths().size())
-      <p class="message">${forecast.files() == 0 ? texts.get("proposal.too-large") : texts.get("proposal.newest", forecast.files(), survey.paths().size())}</p>
-    @endif
     @if(forecast.files() > 0)
       <div class="wide" tabindex="0" role="region" aria-label="${texts.get("proposal.months")}">
         <table>
@@ -32,7 +29,7 @@
               <td>${texts.number(forecast.allRows())}</td>
               @for(Forecast.Figure figure : forecast.figures())<td>${figure.total().map(texts::number).orElse("")}</td>@endfor
             </tr>
-            @for(String month : new TreeSet<>(forecast.rows().keySet()).descendingSet())
+            @for(String month : new TreeSet<>(forecast.rows().keySet()))
               <tr>
                 <th scope="row">${month.isEmpty() ? texts.get("proposal.undated") : texts.month(YearMonth.parse(month))}</th>
                 <td>${texts.number(forecast.rows().get(month))}</td>
@@ -42,6 +39,10 @@
           </tbody>
         </table>
       </div>
+    @endif
+    <p class="outdated">${texts.get("proposal.outdated")}</p>
+    @if(forecast.files() < survey.paths().size())
+      <p class="incomplete">${forecast.files() == 0 ? texts.get("proposal.too-large") : texts.get("proposal.newest", forecast.files(), survey.paths().size())}</p>
     @endif
     @if(forecast.rejected() > 0)<p>${texts.get("proposal.rejected", forecast.rejected())}</p>@endif
     @template.editor.remarks("amber", texts.get("proposal.amber", forecast.amber().size()), texts, forecast.amber())

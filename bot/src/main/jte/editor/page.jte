@@ -1,4 +1,3 @@
-@import com.fasterxml.jackson.databind.JsonNode
 @import io.landfall.bot.contracts.EditorForm
 @import io.landfall.bot.person.Person
 @import io.landfall.bot.text.Texts
@@ -10,7 +9,6 @@
 @param Person person
 @param EditorForm form
 !{DatasetContract contract = form.values().contract();}
-!{JsonNode expected = form.values().of(Attribute.EXPECTED).to();}
 @template.layout(texts = texts, person = person, title = texts.get("editor.open"), assets = List.of("editor.js", "editor.css"), content = @`
   @template.dataset.tabs(texts = texts, dataset = contract.dataset(), title = contract.title(), current = "settings", isBelow = true)
   <h1>${texts.get("editor.open")}</h1>
@@ -44,12 +42,7 @@
     @template.editor.senders(texts, form)
 
     <h2 id="expected">${texts.get("editor.expected")}</h2>
-    <div class="fields card" data-set="expected">
-      <label>${form.label(Attribute.EXPECTED)}<select data-member="every">@template.editor.options(form.choices("editor.expected.never", "day", "week", "month"), expected.path("every").asText())</select></label>
-      <label>${texts.get("editor.expected.days")}<input type="number" data-member="days" min="0" max="31" required value="${expected.path("days").asText("1")}"></label>
-      <label>${texts.get("editor.expected.time")}<input type="time" data-member="time" required value="${expected.path("time").asText("18:00")}"></label>
-      <label>${texts.get("editor.expected.zone")}<select data-member="zone">@if(expected.has("zone"))<option>${expected.path("zone").asText()}</option>@endif</select></label>
-    </div>
+    @template.editor.expected(texts, form)
 
     <h2>${texts.get("files")}</h2>
     <div class="fields card">

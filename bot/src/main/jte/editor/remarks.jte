@@ -6,7 +6,7 @@
 @param Texts texts
 @param List<Survey.Remark> files
 @if(!files.isEmpty())
-  <details id="${id}" open="${files.size() < 4}"><summary>${title}</summary>
+  <details id="${id}"><summary>${title}</summary>
     <ul>
       @for(Survey.Remark file : files)<li><b><bdi>${file.name()}</bdi></b>: <bdi>${texts.said(file.text())}</bdi></li>@endfor
     </ul>

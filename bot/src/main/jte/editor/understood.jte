@@ -1,38 +1,33 @@
 @import io.landfall.bot.contracts.EditorForm
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.Attribute
-@import io.landfall.contract.edit.EditWords
+@import io.landfall.contract.internal.series.SeriesWords
 @param Texts texts
 @param EditorForm form
-!{var contract = form.values().contract();}
+!{var contract = form.values().contract(); var overview = contract.overview(); boolean isForm = overview.summaries().form().isPresent();}
 <form id="editor" autocomplete="off" data-keep data-address="/datasets/${contract.dataset()}" data-contract="${contract.sha256()}">
-  <h2>${texts.get("proposal.understood")}</h2>
-  <details class="column" id="recording"><summary>${texts.get("formulas.each-file")}: <b>${texts.get(form.isRecording() ? "formulas.recording" : "formulas.table")}</b>
-    @if(form.isRecording())<small><bdi>${texts.said(EditWords.value(form.values().of(Attribute.RECORDING), form.values()))}</bdi></small>@endif</summary>
+  @template.editor.sentence(texts = texts, id = "recording", value = form.kind(), content = @`
     @template.editor.recording(texts, form)
-  </details>
-  @template.editor.series(texts, form)
-  @if(contract.overview().time().isPresent())
-    <details class="column"><summary>${texts.get("proposal.time")}: <b><bdi>${contract.titleOf(contract.overview().time().get())}</bdi></b></summary>
+    @template.editor.fixedForm(texts, form, isForm)
+  `)
+  @template.editor.sentence(texts = texts, id = "series", value = contract.series().map(series -> texts.said(SeriesWords.of(series.kind()))).orElse(""), content = @`
+    @template.editor.series(texts, form)
+  `)
+  @if(overview.time().isPresent())
+    @template.editor.sentence(texts = texts, id = "month", value = contract.titleOf(overview.time().get()), content = @`
       <div class="fields">
-        <label>${texts.get("proposal.time")}<select data-set="month">@template.editor.options(form.columnsOf("date|timestamp"), contract.overview().time().get())</select></label>
+        <label>${texts.get("column")}<select data-set="month">@template.editor.options(form.columnsOf("date|timestamp"), overview.time().get())</select></label>
       </div>
-    </details>
+    `)
   @endif
-  <details class="column" id="senders"><summary>${form.label(Attribute.SENDERS)}: <b><bdi>${form.senders()}</bdi></b></summary>
-    @template.editor.senders(texts, form)
-  </details>
-  <details class="column" id="key"><summary>${form.label(Attribute.KEY)}: <b><bdi>${form.titles(form.values().of(Attribute.KEY).texts())}</bdi></b></summary>
-    @template.editor.key(texts, form)
-  </details>
-  <details class="column" id="totals" open="${contract.overview().summaries().form().isPresent()}"><summary>${form.label(Attribute.SUMS)}: <b><bdi>${form.titles(contract.overview().sums())}</bdi></b></summary>
-    @template.editor.sums(texts, form)
-  </details>
-  @template.editor.fixedForm(texts, form, contract.overview().summaries().form().isPresent())
-  @template.editor.rules(texts, form)
-  <section id="preview" tabindex="-1" hidden><p class="message" role="status"></p></section>
-  <p class="actions" id="unsaved" hidden>
-    <button class="main" id="save">${texts.get("proposal.apply")}</button>
-    <a class="button" href="/datasets/${contract.dataset()}">${texts.get("editor.cancel")}</a>
-  </p>
+  @template.editor.sentence(texts = texts, id = "totals", value = form.totals(), content = @`@template.editor.sums(texts, form)`)
+  @template.editor.sentence(texts = texts, id = "key", value = form.words(Attribute.KEY), content = @`@template.editor.key(texts, form)`)
+  @template.editor.sentence(texts = texts, id = "senders", value = form.senders(), content = @`@template.editor.senders(texts, form)`)
+  @template.editor.sentence(texts = texts, id = "expected", value = form.words(Attribute.EXPECTED), content = @`@template.editor.expected(texts, form)`)
+  @if(!contract.evaluation().rules().isEmpty())
+    @template.editor.sentence(texts = texts, id = "checked", value = texts.get("proposal.rule-count", contract.evaluation().rules().size()), content = @`
+      @template.editor.rules(texts, form)
+    `)
+  @endif
+  <section id="preview" tabindex="-1" hidden><p class="message" role="status" data-wait="${texts.get("proposal.calculating")}"></p></section>
 </form>

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -224,7 +225,8 @@ final class EditorInTheBrowserTest {
                         "07/июль.csv", "07",
                         "СПК Луч юг.csv", "СПК «Луч» [юг]",
                         "Омский 2026-07.csv", "")
-                .forEach((path, name) -> assertThat(senders.ofPath(path).orElse("")).as(path).isEqualTo(name));
+                .forEach((path, name) ->
+                        assertThat(senders.ofPath(path).orElse("")).as(path).isEqualTo(name));
         putIntoForce(2, edited);
         open("ru", "/datasets/harvest/edit");
         click("[data-sender] summary");
@@ -357,22 +359,53 @@ final class EditorInTheBrowserTest {
         open(language, "/datasets/fields");
 
         assertThat(browser.await("#forecast .all").getText()).contains("42", "900");
-        assertThat(browser.await("#forecast .message").getText()).contains("2", "3");
-        assertThat(browser.await("#unfit").getText()).contains("<i>план.pdf");
+        assertThat(browser.await("#forecast .incomplete").getText()).contains("2", "3");
         assertThat(browser.await("#senders summary").getText()).contains("Заря, Луч");
         assertThat(browser.all("#headers")).isEmpty();
         assertThat(PageFit.problems(browser, "proposal-" + language)).isEmpty();
+        assertThat(Stream.of(".sample", "#forecast", "#editor", "#accept", "#more")
+                        .map(css -> browser.await(css).getRect().getY())
+                        .toList())
+                .isSorted()
+                .allMatch(top -> top < 768);
+        assertThat(browser.await("main").getText().split("\\s+")).hasSizeLessThan(200);
+        click("#unfit summary");
+        assertThat(browser.await("#unfit").getText()).contains("<i>план.pdf");
 
+        click("#series summary");
         choose("[data-member=kind]", "cumulative");
         click("#key summary");
         click("[data-set=key] [value=ticket]");
-        assertThat(browser.await("#accept button").isEnabled()).isFalse();
+        browser.await("#forecast .outdated");
         click("#save");
         assertThat(Edit.parse(answer("edit").getOrDefault("changes", "")))
                 .containsExactly(
                         Edit.of("", Attribute.SERIES, Map.of("kind", "cumulative")),
                         Edit.of("", Attribute.KEY, List.of()));
-        browser.await("#accept button:enabled");
+        browser.await("#editor:not(:has(.changed))");
+    }
+
+    @Test
+    void acceptsAProposalOnlyOnceItsChangesAreSaved() throws Exception {
+        propose(Optional.of(new Forecast(3, Map.of("2026-06", 12L), List.of(), 0, List.of(), List.of())));
+        open("ru", "/datasets/fields");
+        click("#senders summary");
+        browser.await("#sender-list:focus").sendKeys("Нива, Заря, Колос");
+        click("#expected summary");
+        choose("[data-member=every]", "month");
+        browser.await("#accept [name=title]").sendKeys(" района");
+        assertThat(PageFit.problems(browser, "proposal-changed")).isEmpty();
+
+        click("#accept button");
+        bot.answer(bot.awaitCommand(), reason -> "refused", EventData.Outcome.REFUSED);
+        browser.await("#preview .bad");
+        click("#accept button");
+
+        Attributes saved = new Attributes(applied(answer("edit")).document());
+        assertThat(saved.contract().senders().names()).containsExactly("Заря", "Луч", "Нива", "Колос");
+        assertThat(saved.of(Attribute.EXPECTED).to().path("every").asText()).isEqualTo("month");
+        assertThat(answer("accept")).containsEntry("title", "Урожай полей района");
+        browser.await("body:not(:has(#accept))");
     }
 
     @ParameterizedTest
@@ -393,6 +426,7 @@ final class EditorInTheBrowserTest {
                 Optional.of(new HeaderTimeline(periods, spellings, "", "", "")));
         open(language, "/datasets/fields");
 
+        click("#matches summary");
         assertThat(browser.await("#headers").getText()).contains("<i>Тара", "39 · 42");
         assertThat(new Select(browser.await("[name='header.<i>Тара']")).getOptions())
                 .extracting(option -> option.getDomAttribute("value"))

@@ -167,6 +167,20 @@ class EditedContractsTest {
     }
 
     @Test
+    void givesTheFirstFileTheSenderThatItsProposalGot() throws Exception {
+        propose("Тула 2026-01.csv", "День,Путёвка,Литров\n14.01.2026,Т-1,30\n15.01.2026,Т-2,45\n", "tula");
+        String changes = """
+                [{"set": "key", "to": ["putyovka"]},
+                 {"set": "senders", "to": [{"name": "Тула", "files": ["{,*[!a-zа-яё]}тула[!a-zа-яё]*"]}, {"name": "Орёл"}]},
+                 {"set": "expected", "to": {"every": "month", "days": "5", "time": "18:00", "zone": "UTC"}},
+                 {"set": "title", "to": "Топливо"}]""";
+
+        assertThat(ask("edit", "tula", Map.of("changes", changes))).contains("saved");
+        assertThat(ask("accept", "tula", Map.of("title", "Топливо"))).contains("toplivo");
+        assertThat(job.closed("toplivo", "Тула 2026-01.csv", 1).sender()).contains("Тула");
+    }
+
+    @Test
     void namesAnEditedProposalAndRemembersWhichFilesJoinIt() throws Exception {
         propose("Тверь 2026-01.csv", "Книга,Выдач\nСказки,3\nСтихи,400\n", "tver");
         assertThat(ask("edit", "tver", Map.of("changes", json(Edit.of("vydach", Attribute.MAXIMUM, "100")))))

@@ -73,13 +73,37 @@ public final class EditorForm {
                 : columns.stream().map(values.contract()::titleOf).collect(Collectors.joining(", "));
     }
 
-    /** The names of the senders, and where they stand. */
+    /** The value of one of the dataset's attributes in words; empty if it has none. */
+    public String words(Attribute attribute) {
+        return values.of(attribute).isUnset() ? "" : texts.said(EditWords.value(values.of(attribute), values));
+    }
+
+    /** Whether the files are tables, fixed forms or recordings. */
+    public String kind() {
+        if (isRecording) {
+            return texts.get("proposal.recording", words(Attribute.RECORDING));
+        }
+        String form = words(Attribute.FIXED_FORM);
+        return form.isEmpty() ? texts.get("proposal.table") : texts.get("proposal.form", form);
+    }
+
+    /** The columns that have totals, with the period that a balance takes; empty if there are none. */
+    public String totals() {
+        Stream<String> balances = Stream.of(Attribute.FIRST, Attribute.LAST)
+                .filter(balance -> !values.of(balance).isUnset())
+                .map(balance -> texts.get("proposal.balance." + balance.word(), words(balance)));
+        List<String> sums = values.contract().overview().sums();
+        return Stream.concat(sums.isEmpty() ? Stream.empty() : Stream.of(titles(sums)), balances)
+                .collect(Collectors.joining("; "));
+    }
+
+    /** The first names of the senders, and where they stand; empty if there are none. */
     public String senders() {
         List<Sender> all = values.contract().senders().all();
         if (all.isEmpty()) {
-            return texts.get("editor.none");
+            return "";
         }
-        String names = String.join(", ", values.contract().senders().names());
+        String names = words(Attribute.SENDERS);
         return all.get(0)
                 .mark()
                 .map(mark -> texts.get(

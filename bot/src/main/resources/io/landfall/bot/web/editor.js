@@ -3,7 +3,7 @@
 // The page of a proposal has some of its controls, and saves without a check: a proposal changes no rows.
 {
   const form = document.getElementById("editor");
-  const [check, save, preview] = ["check", "save", "preview"].map((id) => document.getElementById(id));
+  const [check, save, preview, accept] = ["check", "save", "preview", "accept"].map((id) => document.getElementById(id));
   const isProposal = !check;
   const all = (selector, within = form) => [...within.querySelectorAll(selector)];
   const field = (within, attribute) => within.querySelector(`[data-set=${attribute}]`);
@@ -163,14 +163,16 @@
     elements.forEach((element) => initial.set(element, JSON.stringify(valueOf(element))));
   }
 
-  function changes() {
+  const isChanged = (element) => JSON.stringify(valueOf(element)) !== initial.get(element);
+
+  function changes(further = []) {
     const columnOf = (element) => element.closest("[data-column]")?.dataset.column;
     const dropped = all("[data-drop]:checked").map(columnOf);
     const changed = all("[data-set]")
       .filter((element) => !element.closest("[hidden]") && !dropped.includes(columnOf(element)))
-      .filter((element) => JSON.stringify(valueOf(element)) !== initial.get(element))
+      .filter(isChanged)
       .map((element) => ({ column: columnOf(element), set: element.dataset.set, to: valueOf(element) }));
-    return JSON.stringify([...dropped.map((column) => ({ column, set: "header", to: "" })), ...changed]);
+    return JSON.stringify([...dropped.map((column) => ({ column, set: "header", to: "" })), ...changed, ...further]);
   }
 
   /** Shows the fields that the column's type has. Limits and format of another kind of type are cleared. */
@@ -199,10 +201,11 @@
   function needsCheck() {
     preview.hidden = true;
     showSeries();
+    const [every, ...times] = all("[data-member]", field(form, "expected"));
+    times.forEach((control) => { control.parentElement.hidden = control.disabled = !every.value; });
     if (isProposal) {
-      const isChanged = changes() !== "[]";
-      document.getElementById("unsaved").hidden = !isChanged;
-      document.querySelector("#accept button").disabled = isChanged;
+      document.getElementById("unsaved").hidden = changes() === "[]";
+      all(".sentence").forEach((sentence) => sentence.classList.toggle("changed", all("[data-set]", sentence).some(isChanged)));
       return;
     }
     check.hidden = false;
@@ -210,8 +213,6 @@
     for (const box of all("[data-set=sums] input")) {
       box.parentElement.hidden = form.querySelector(`[data-column="${box.value}"]`).dataset.kind !== "number";
     }
-    const [every, ...times] = all("[data-member]", field(form, "expected"));
-    times.forEach((control) => { control.parentElement.hidden = control.disabled = !every.value; });
   }
 
   /** A new column can be chosen wherever the others can. */
@@ -262,7 +263,9 @@
       needsCheck();
     });
   }
-  form.addEventListener("invalid", ({ target }) => target.closest("details")?.setAttribute("open", ""), true);
+  form.addEventListener("invalid", ({ target }) => {
+    all("details").filter((part) => part.contains(target)).forEach((part) => { part.open = true; });
+  }, true);
 
   const result = preview.querySelector("p");
   function show(text, bad = false) {
@@ -278,16 +281,42 @@
     return isDone;
   }
 
+  /** A name that was typed is saved too, since the page may be loaded again. */
+  function saveProposal() {
+    const title = accept.elements.title;
+    const renamed = plain(title) && title.value !== title.defaultValue ? [{ set: "title", to: plain(title) }] : [];
+    preview.hidden = false;
+    show(result.dataset.wait);
+    return send(save, "edit", { changes: changes(renamed) });
+  }
+
+  /** Holds the acceptance back until the changes are saved; page.js then sends it. */
+  async function saveBeforeAccepting(event) {
+    if (changes() === "[]") {
+      return;
+    }
+    event.preventDefault();
+    event.stopPropagation();
+    if (save.disabled || !form.reportValidity()) {
+      return;
+    }
+    const sent = changes();
+    if (await saveProposal() && sent === changes()) {
+      remember(all("[data-set]"));
+      accept.requestSubmit();
+    }
+  }
+
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
-    const checked = changes();
-    preview.hidden = false;
     if (isProposal) {
-      if (await send(save, "edit", { changes: checked })) {
+      if (await saveProposal()) {
         location.reload();
       }
       return;
     }
+    const checked = changes();
+    preview.hidden = false;
     preview.focus();
     show(result.dataset.wait);
     if (await send(check, "try", { changes: checked }) && checked === changes()) {
@@ -316,14 +345,13 @@
   /** Follows a proposal that is drafted again as more files come, and asks for its figures. */
   const calculated = new WeakSet();
   async function follow() {
+    if (save.disabled || accept.querySelector("button").disabled) {
+      return; // it is being saved or accepted
+    }
     const now = document.querySelector("[data-proposal]")?.dataset.proposal;
     if (now && now !== form.dataset.contract && changes() === "[]") {
       location.reload();
       return;
-    }
-    const accept = document.querySelector("#accept button");
-    if (accept && changes() !== "[]") {
-      accept.disabled = true;
     }
     const waiting = document.querySelector("[data-forecast]");
     if (waiting && !calculated.has(waiting)) {
@@ -334,6 +362,9 @@
     }
   }
   if (isProposal) {
+    accept.addEventListener("submit", saveBeforeAccepting);
+    accept.addEventListener("done", () => document.removeEventListener("renewed", follow));
+    form.querySelector("#senders").addEventListener("toggle", ({ target }) => target.open && form.querySelector("#sender-list").focus());
     document.addEventListener("renewed", follow);
     follow();
   }
