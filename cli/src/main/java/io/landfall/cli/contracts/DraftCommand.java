@@ -107,10 +107,7 @@ public final class DraftCommand implements Callable<Integer> {
             throw new WrongInputException("--charset " + charset + ": is not a charset of this Java; try windows-1251");
         }
         boolean asks = context.interactive() && !yes;
-        List<SourceFile> files = new ArrayList<>();
-        for (String file : names) {
-            files.add(context.file(file));
-        }
+        List<SourceFile> files = files();
         Stated stated = options.stated();
         ContractDraft draft = ContractDraft.of(files, dataset, charset, new Questions() {
             @Override
@@ -187,6 +184,26 @@ public final class DraftCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             return false; // not even the form of a name
         }
+    }
+
+    /** The files, named by their paths below the folder that has them all: subfolders may be senders or dates. */
+    private List<SourceFile> files() throws WrongInputException {
+        List<Path> paths = names.stream()
+                .map(name -> context.folder().resolve(name).toAbsolutePath().normalize())
+                .toList();
+        Path common = paths.get(0).resolve("..").normalize();
+        for (Path path : paths) {
+            while (!path.startsWith(common) && common.getParent() != null) {
+                common = common.getParent();
+            }
+        }
+        List<SourceFile> files = new ArrayList<>();
+        for (int i = 0; i < paths.size(); i++) {
+            SourceFile file = context.file(names.get(i));
+            String name = common.relativize(paths.get(i)).toString();
+            files.add(new SourceFile(name, file.original(), file.arrivedAt(), file.parameters(), file.hdfs()));
+        }
+        return files;
     }
 
     private Optional<Choice> ask(Question question) {

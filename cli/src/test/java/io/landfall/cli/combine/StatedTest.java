@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.contracts.DraftCommand;
+import io.landfall.contract.dataset.ContractReader;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -89,6 +91,24 @@ class StatedTest {
         assertThat(json(0, "--out all.parquet --sum none").findValuesAsText("total"))
                 .containsOnly("null");
         assertThat(run(0, "draft", "in/catch 2026-05.csv", "--sum", "Crates")).containsPattern("sums: \\[crates]");
+    }
+
+    @Test
+    void draftsSendersFromTheFoldersOfItsFiles() throws IOException {
+        String[] paths = new String[30];
+        for (int pier = 0; pier < paths.length; pier++) {
+            paths[pier] = "in/Pier " + pier + "/catch.csv";
+            Files.createDirectory(root.resolve("in/Pier " + pier));
+            Files.writeString(
+                    root.resolve(paths[pier]),
+                    HEADER + "2026-05-04,Tern,12,3" + pier + ".50\n2026-05-19,Skua,7,9" + pier + ".25\n");
+        }
+
+        DatasetContract draft =
+                ContractReader.read("catch.odcs.yaml", run(0, "draft", paths).getBytes(StandardCharsets.UTF_8));
+
+        assertThat(draft.dataset()).isEqualTo("catch");
+        assertThat(draft.senders().names()).hasSize(30).contains("Pier 0", "Pier 29");
     }
 
     @Test

@@ -80,6 +80,23 @@ class FolderProposalsTest {
     }
 
     @Test
+    void proposesThirtyFoldersAsSenders() throws IOException {
+        for (int shop = 1; shop <= 30; shop++) {
+            for (String month : List.of("2026-01", "2026-02")) {
+                put(
+                        "Sales/Shop " + shop + "/" + month + ".csv",
+                        "Day,Customer,Amount\n" + month + "-14,Inn," + 7 * shop + "\n");
+            }
+        }
+
+        assertThat(proposal(report("Sales/Shop 1/2026-01.csv"))
+                        .contract()
+                        .senders()
+                        .names())
+                .hasSize(30);
+    }
+
+    @Test
     void draftsOnceFromAllFilesThatAreThere() throws IOException {
         put("Продажи/январь.csv", SOLD);
         put("Продажи/2025/декабрь.csv", "Day,Customer,Amount,Bags\n2025-12-14,Inn,7,1\n");
