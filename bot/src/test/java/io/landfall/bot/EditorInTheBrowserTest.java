@@ -18,8 +18,6 @@ import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.columns.HeaderTimeline;
 import io.landfall.contract.internal.columns.HeaderTimeline.Period;
 import io.landfall.contract.internal.columns.HeaderTimeline.Spelling;
-import io.landfall.contract.internal.proposal.Forecast;
-import io.landfall.contract.internal.proposal.Survey;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
@@ -27,11 +25,9 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
-import io.landfall.contract.sender.Senders;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,7 +51,7 @@ import org.openqa.selenium.support.ui.Select;
 @Tag("heavy")
 final class EditorInTheBrowserTest {
     private static final String HEAD = "apiVersion: v3.1.0\nkind: DataContract\nversion: 1.0.0\nstatus: active\n";
-    private static final String HARVEST = HEAD + """
+    static final String HARVEST = HEAD + """
             id: harvest
             name: Урожай <b>хозяйств</b>
             schema:
@@ -203,36 +198,6 @@ final class EditorInTheBrowserTest {
         assertThat(editor.contract().overview().sums()).isEmpty();
     }
 
-    @Test
-    void recognisesPastedSendersByWholeWordsOfFileNames() throws Exception {
-        open("ru", "/datasets/harvest/edit");
-        browser.driver()
-                .executeScript(
-                        "arguments[0].value = arguments[1]",
-                        browser.await("#sender-list"),
-                        "1. Омск\nТомск\tДоп. офис\n\nомск\nТок 1,\nТок 12\n07\nСПК «Луч» [юг]");
-        click("#check");
-        ContractEditor edited = applied(answer("try"));
-        browser.await("#save");
-
-        Senders senders = edited.contract().senders();
-        assertThat(senders.names()).containsExactly("Омск", "Томск", "Ток 1", "Ток 12", "07", "СПК «Луч» [юг]");
-        Map.of(
-                        "Урожай ОМСК 2026-07.csv", "Омск",
-                        "tomsk202607.csv", "Томск",
-                        "ток_1.csv", "Ток 1",
-                        "Ток 12 (испр).csv", "Ток 12",
-                        "07/июль.csv", "07",
-                        "СПК Луч юг.csv", "СПК «Луч» [юг]",
-                        "Омский 2026-07.csv", "")
-                .forEach((path, name) ->
-                        assertThat(senders.ofPath(path).orElse("")).as(path).isEqualTo(name));
-        putIntoForce(2, edited);
-        open("ru", "/datasets/harvest/edit");
-        click("[data-sender] summary");
-        assertThat(browser.await("[data-member=files]").getDomProperty("value")).isEqualTo("\"омск\"; \"omsk\"");
-    }
-
     private static void fillIn(String minimum) {
         click("[data-column=tons] summary");
         choose("[data-column=tons] [data-set=type]", "decimal(18,3)");
@@ -299,146 +264,6 @@ final class EditorInTheBrowserTest {
                 .isEqualTo(Map.of("tons", List.of("Вес, т"), "note", List.of("Весовая Примечание")));
         assertThat(reading.ignoredColumns()).containsExactly("Поле");
         browser.await("#drop");
-    }
-
-    private static void propose(Optional<Forecast> forecast) {
-        propose(forecast, Optional.empty());
-    }
-
-    private static void propose(Optional<Forecast> forecast, Optional<HeaderTimeline> headers) {
-        ContractEditor editor = editor(HARVEST.replace("harvest", "fields").replace("<b>хозяйств</b>", "полей"));
-        Edits.apply(
-                List.of(
-                        Edit.of("", Attribute.SERIES, Map.of("kind", "additions")),
-                        Edit.of("", Attribute.KEY, List.of("ticket")),
-                        Edit.of("", Attribute.SUMS, List.of("tons")),
-                        Edit.of("", Attribute.SENDERS, List.of(Map.of("name", "Заря"), Map.of("name", "Луч")))),
-                editor);
-        hdfs.write(
-                Layout.draft("fields"),
-                new ProposedContract(
-                                "fields",
-                                new String(editor.document(), StandardCharsets.UTF_8),
-                                "Урожай/Заря/июнь.csv",
-                                1,
-                                1,
-                                sample(HARVEST, "2026-06-01", "Т-17", "41", ""),
-                                List.of(),
-                                List.of(),
-                                Map.of(),
-                                List.of())
-                        .with(new Survey(
-                                "Урожай",
-                                List.of("Урожай/Заря/июнь.csv", "Урожай/Луч/июль.csv", "Урожай/Луч/июль 2.csv"),
-                                "1",
-                                List.of(new Survey.Remark("<i>план.pdf", Message.of("draft.description"))),
-                                List.of("Урожай - погода"),
-                                forecast,
-                                headers,
-                                Map.of(),
-                                List.of())));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"en", "ru"})
-    void showsWhatAProposalUnderstoodAndGivesAndChangesItThere(String language) throws Exception {
-        propose(Optional.empty());
-        open(language, "/datasets/fields");
-        assertThat(answer("try")).isEqualTo(Map.of("dataset", "fields"));
-        propose(Optional.of(new Forecast(
-                2,
-                Map.of("2026-06", 12L, "2026-07", 30L),
-                List.of(new Forecast.Figure(
-                        "tons",
-                        "",
-                        Optional.of(new BigDecimal("900")),
-                        Map.of("2026-06", new BigDecimal("250"), "2026-07", new BigDecimal("650")))),
-                1,
-                List.of(new Survey.Remark("Луч/июль 2.csv", Message.of("text.empty"))),
-                List.of())));
-        open(language, "/datasets/fields");
-
-        assertThat(browser.await("#forecast .all").getText()).contains("42", "900");
-        assertThat(browser.await("#forecast .incomplete").getText()).contains("2", "3");
-        assertThat(browser.await("#senders summary").getText()).contains("Заря, Луч");
-        assertThat(browser.all("#headers")).isEmpty();
-        assertThat(PageFit.problems(browser, "proposal-" + language)).isEmpty();
-        assertThat(Stream.of(".sample", "#forecast", "#editor", "#accept", "#more")
-                        .map(css -> browser.await(css).getRect().getY())
-                        .toList())
-                .isSorted()
-                .allMatch(top -> top < 768);
-        assertThat(browser.await("main").getText().split("\\s+")).hasSizeLessThan(200);
-        click("#unfit summary");
-        assertThat(browser.await("#unfit").getText()).contains("<i>план.pdf");
-
-        click("#series summary");
-        choose("[data-member=kind]", "cumulative");
-        click("#key summary");
-        click("[data-set=key] [value=ticket]");
-        browser.await("#forecast .outdated");
-        click("#save");
-        assertThat(Edit.parse(answer("edit").getOrDefault("changes", "")))
-                .containsExactly(
-                        Edit.of("", Attribute.SERIES, Map.of("kind", "cumulative")),
-                        Edit.of("", Attribute.KEY, List.of()));
-        browser.await("#editor:not(:has(.changed))");
-    }
-
-    @Test
-    void acceptsAProposalOnlyOnceItsChangesAreSaved() throws Exception {
-        propose(Optional.of(new Forecast(3, Map.of("2026-06", 12L), List.of(), 0, List.of(), List.of())));
-        open("ru", "/datasets/fields");
-        click("#senders summary");
-        browser.await("#sender-list:focus").sendKeys("Нива, Заря, Колос");
-        click("#expected summary");
-        choose("[data-member=every]", "month");
-        browser.await("#accept [name=title]").sendKeys(" района");
-        assertThat(PageFit.problems(browser, "proposal-changed")).isEmpty();
-
-        click("#accept button");
-        bot.answer(bot.awaitCommand(), reason -> "refused", EventData.Outcome.REFUSED);
-        browser.await("#preview .bad");
-        click("#accept button");
-
-        Attributes saved = new Attributes(applied(answer("edit")).document());
-        assertThat(saved.contract().senders().names()).containsExactly("Заря", "Луч", "Нива", "Колос");
-        assertThat(saved.of(Attribute.EXPECTED).to().path("every").asText()).isEqualTo("month");
-        assertThat(answer("accept")).containsEntry("title", "Урожай полей района");
-        browser.await("body:not(:has(#accept))");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"en", "ru"})
-    void changesOneMatchOfAProposal(String language) throws Exception {
-        LocalDate june = LocalDate.of(2026, 6, 30);
-        List<Integer> both = List.of(0, 1);
-        List<Period> periods =
-                List.of(new Period(june.minusMonths(2), june, 0), new Period(june.plusDays(31), june.plusDays(31), 0));
-        List<Spelling> spellings = List.of(
-                new Spelling("День", "day", false, both, both, List.of("30.06.2026")),
-                new Spelling("Тонн", "tons", true, both, List.of(0), List.of("41", "38")),
-                new Spelling("Номер талона", "ticket", true, both, List.of(0), List.of("Т-17")),
-                new Spelling("<i>Тара", "tons", true, List.of(1), List.of(1), List.of("39", "42")),
-                new Spelling("Примечание", "note", true, List.of(1), List.of(1), List.of("сухое")));
-        propose(
-                Optional.of(new Forecast(3, Map.of("2026-06", 12L), List.of(), 0, List.of(), List.of())),
-                Optional.of(new HeaderTimeline(periods, spellings, "", "", "")));
-        open(language, "/datasets/fields");
-
-        click("#matches summary");
-        assertThat(browser.await("#headers").getText()).contains("<i>Тара", "39 · 42");
-        assertThat(new Select(browser.await("[name='header.<i>Тара']")).getOptions())
-                .extracting(option -> option.getDomAttribute("value"))
-                .containsExactly("ticket", "tons", "+");
-        assertThat(PageFit.problems(browser, "proposed-headers-" + language)).isEmpty();
-        choose("[name='header.<i>Тара']", "+");
-
-        assertThat(ColumnChoices.parse(answer("propose").getOrDefault("changes", ""))
-                        .orElseThrow()
-                        .headers())
-                .contains(new ColumnChoices.Header("<i>Тара", "+"), new ColumnChoices.Header("Тонн", "tons"));
-        browser.await("#headers select:enabled");
     }
 
     @Test
@@ -544,7 +369,7 @@ final class EditorInTheBrowserTest {
         browser.await("#drop");
     }
 
-    private static TableSample sample(String yaml, String... row) {
+    static TableSample sample(String yaml, String... row) {
         return new TableSample(
                 editor(yaml).contract().columns().stream()
                         .map(column -> new TableSample.Column(column.name(), 0, 1, "", ""))
@@ -553,11 +378,11 @@ final class EditorInTheBrowserTest {
                 1);
     }
 
-    private static ContractEditor editor(String yaml) {
+    static ContractEditor editor(String yaml) {
         return new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static ContractEditor applied(Map<String, String> arguments) {
+    static ContractEditor applied(Map<String, String> arguments) {
         ContractEditor editor = editor(HARVEST);
         Edits.apply(
                 Edit.parse(arguments.getOrDefault("changes", "")).stream()
