@@ -28,7 +28,7 @@
       </label>
     @endif
   @endfor
-  <label class="button">${texts.get("upload.choose")}<input id="chosen" type="file" multiple></label>
+  <label class="button${offered.isEmpty() ? " main" : ""}">${texts.get("upload.choose")}<input id="chosen" type="file" multiple></label>
   <label class="button">${texts.get("upload.folder")}<input id="chosen-folder" type="file" webkitdirectory></label>
   <span class="hint">${texts.get("upload.drop")}</span>
 </section>
