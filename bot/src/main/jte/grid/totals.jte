@@ -11,7 +11,7 @@
       <div><dt><bdi>${texts.said(figure.title())}</bdi></dt><dd>${texts.number(figure.value())}</dd></div>
     @endfor
   </dl>
-  @for(var remark : totals.remarks())<p class="message warning"><bdi>${texts.said(remark)}</bdi></p>@endfor
+  @template.remarks(texts, totals.remarks())
   @for(var hint : totals.hints())<p class="hint"><bdi>${texts.said(hint)}</bdi></p>@endfor
   @if(!totals.files().isEmpty())
     <p class="names">${texts.get("grid.by-cause")}
