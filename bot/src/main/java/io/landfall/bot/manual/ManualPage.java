@@ -21,9 +21,4 @@ public record ManualPage(String name, String language, String markdown) {
                 .findFirst()
                 .orElse(name);
     }
-
-    /** Where it is shown in the reader's language. */
-    String address() {
-        return ROOT + name;
-    }
 }

@@ -11,15 +11,14 @@ import java.util.regex.Pattern;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.AbstractVisitor;
-import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
-import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
+import org.commonmark.renderer.text.TextContentRenderer;
 
 /** Turns a page of the manual into HTML. Links and pictures lead into the manual; all others become their text. */
 final class RenderPage extends AbstractVisitor {
@@ -30,6 +29,8 @@ final class RenderPage extends AbstractVisitor {
             .escapeHtml(true)
             .attributeProviderFactory(context -> RenderPage::addAttributes)
             .build();
+    private static final TextContentRenderer PLAIN =
+            TextContentRenderer.builder().build();
 
     private static final Pattern RELATIVE = Pattern.compile("([\\w.-][\\w./-]*)(#.*)?");
     private static final Pattern PAGE = Pattern.compile("([^.]+)(?:\\.([a-z]{2}))?\\.md");
@@ -90,7 +91,8 @@ final class RenderPage extends AbstractVisitor {
         boolean namesLanguage =
                 !heading.isEmpty() || file.group(1).equals(page.name()) || !language.equals(Manual.ENGLISH);
         return Manual.page(file.group(1), readersLanguage)
-                .map(target -> target.address()
+                .map(target -> ManualPage.ROOT
+                        + target.name()
                         + (namesLanguage && !target.language().equals(language) ? "?in=" + language : "")
                         + heading);
     }
@@ -104,24 +106,10 @@ final class RenderPage extends AbstractVisitor {
 
     private static void addAttributes(Node node, String tag, Map<String, String> attributes) {
         if (node instanceof Heading) { // the anchor that build/links checks
-            String words = text(node).toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w -]", "");
+            String words = PLAIN.render(node).toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w -]", "");
             attributes.put("id", words.replace(' ', '-'));
         } else if (tag.equals("table")) { // a wide one must scroll by keys, too
             attributes.put("tabindex", "0");
         }
-    }
-
-    private static String text(Node node) {
-        if (node instanceof Text text) {
-            return text.getLiteral();
-        }
-        if (node instanceof Code code) {
-            return code.getLiteral();
-        }
-        StringBuilder all = new StringBuilder();
-        for (Node child = node.getFirstChild(); child != null; child = child.getNext()) {
-            all.append(text(child));
-        }
-        return all.toString();
     }
 }

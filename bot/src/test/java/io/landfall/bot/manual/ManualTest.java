@@ -2,9 +2,15 @@ package io.landfall.bot.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ManualTest {
     @ParameterizedTest
@@ -27,6 +33,31 @@ class ManualTest {
         ManualPage page = new ManualPage("start/recording", language, "<!-- for writers -->\n" + markdown);
 
         assertThat(RenderPage.html(page, language)).isEqualTo("<p>" + html + "</p>\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start", "daily"})
+    void eachGuideIsInTheRussianIndexAndHasTheSameSectionsInRussian(String folder) throws IOException {
+        Path docs = Path.of("../docs");
+        try (Stream<Path> files = Files.list(docs.resolve(folder))) {
+            assertThat(files.map(file ->
+                                    folder + "/" + file.getFileName().toString().split("\\.", 2)[0])
+                            .distinct())
+                    .isNotEmpty()
+                    .allSatisfy(guide -> {
+                        assertThat(Files.readString(docs.resolve("README.ru.md")))
+                                .contains("(" + guide + ".ru.md)");
+                        assertThat(headingLevels(docs.resolve(guide + ".ru.md")))
+                                .isEqualTo(headingLevels(docs.resolve(guide + ".md")));
+                    });
+        }
+    }
+
+    private static List<Integer> headingLevels(Path page) throws IOException {
+        return Files.readAllLines(page).stream()
+                .filter(line -> line.matches("#+ .*"))
+                .map(line -> line.indexOf(' '))
+                .toList();
     }
 
     @Test
