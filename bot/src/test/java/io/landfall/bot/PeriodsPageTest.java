@@ -336,7 +336,7 @@ class PeriodsPageTest {
     }
 
     private void close(long revised, long passed, HeldChange... held) {
-        close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "web:Anna", revised, passed), held);
+        close(new ClosedPeriod(FEBRUARY, Instant.EPOCH, "web:Anna", revised, passed, Optional.empty()), held);
     }
 
     private void close(ClosedPeriod period, HeldChange... held) {

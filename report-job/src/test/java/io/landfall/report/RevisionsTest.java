@@ -90,10 +90,8 @@ class RevisionsTest {
     }
 
     @Test
-    void anOpenPeriodGetsItsNextNumberOnlyIfItsRowsHaveChanged() throws IOException {
-        ReportOutcome.Ready first = (ReportOutcome.Ready) report(3, 0, PeriodCommands.PREFIX);
-        history.accept("april.csv", 1, "East", "2026-04-01T08:00", "'Jam', 50000, 1");
-        assertThat(report(4, 0, PeriodCommands.PREFIX)).isEqualTo(first);
+    void commandsThatGaveWayLeaveNoGapsInTheRevisions() throws IOException {
+        document(report(3, 0, PeriodCommands.PREFIX));
 
         history.accept("late.csv", 1, "South", "2026-03-20T08:00", "'Jam', 300, 1");
         assertThat(DocumentTexts.docx(document(report(5, 0, PeriodCommands.PREFIX))))

@@ -18,16 +18,13 @@ public final class OwnMessages {
                     + "|file\\.((missing|unexpected)-columns|(no|few|many)-rows|many-rejected|many-keys|checksum|no-checksum)"
                     + "|correction\\.(note\\.(replaced|edited)|bad-lines?|too-long|none|done|not-taken|unknown-file)|wait\\.(rest|companions|data-file)|draft\\.no-table");
 
-    /** Messages that quote others, such as an answered question, may have one of these inside. */
+    /** Messages that quote others, such as an answered question, may have one of these inside. Absent columns may be those of other senders. */
     private static final Pattern FOREIGN = Pattern.compile(
-            "(unusual|comparison|doubt|effect|replace|sql|sender)\\..*|.*(same-rows|same-content|foreign|uncoded).*");
+            "(unusual|comparison|doubt|effect|replace|sql|sender)\\..*|.*(same-rows|same-content|foreign|uncoded).*|reading\\.absent");
 
     /** How a file differs from what the contract declares means nothing to someone who never saw the contract. */
     private static final Set<String> TECHNICAL =
             Set.of("reading.differs", "reading.headers", "reading.quotes", "reading.spelling", "reading.defect");
-
-    /** Names optional columns, which the files of other senders may have brought. */
-    private static final String ABSENT_COLUMNS = "reading.absent";
 
     /** A file was declined in an answer. These have no values. */
     private static final Set<String> DECLINED = Set.of("foreign.refused", "replace.refused", "answer.same-rows");
@@ -73,9 +70,7 @@ public final class OwnMessages {
     }
 
     private static boolean isForeign(Message message) {
-        return FOREIGN.matcher(message.code()).matches()
-                || message.code().equals(ABSENT_COLUMNS)
-                || inside(message).anyMatch(OwnMessages::isForeign);
+        return FOREIGN.matcher(message.code()).matches() || inside(message).anyMatch(OwnMessages::isForeign);
     }
 
     private static Stream<Message> inside(Message message) {

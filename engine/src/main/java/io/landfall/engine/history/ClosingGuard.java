@@ -90,7 +90,7 @@ final class ClosingGuard {
             throw new ImpossibleStepException(Message.of("closing.closed-already")
                     .with("period", around.get().inWords()));
         }
-        closed.put(period, new ClosedPeriod(period, cause.at(), cause.by(), number, 0));
+        closed.put(period, new ClosedPeriod(period, cause.at(), cause.by(), number, 0, Optional.empty()));
     }
 
     private void reopen(CalendarPeriod period) throws ImpossibleStepException {
@@ -268,14 +268,6 @@ final class ClosingGuard {
                 .isPresent();
     }
 
-    /** Revises each period whose last awaited version is settled. */
-    void endRereading(Pending pending) {
-        closed.replaceAll((period, old) -> old.rereading()
-                .filter(open -> open.versions().stream().noneMatch(id -> isAwaited(pending, open, id)))
-                .map(any -> old.revised(number, Optional.empty()))
-                .orElse(old));
-    }
-
     /** Takes a fork whose changes can't wait. */
     void pass(Pending pending, Pending fork) throws IOException {
         note(rows.moves(guarded(pending), fork), false);
@@ -287,7 +279,12 @@ final class ClosingGuard {
     }
 
     /** What the steps have done to closed periods and held changes. */
-    Optional<Closing> result() {
+    Optional<Closing> result(Pending pending) {
+        // A period is revised when its last awaited version is settled.
+        closed.replaceAll((period, old) -> old.rereading()
+                .filter(open -> open.versions().stream().noneMatch(id -> isAwaited(pending, open, id)))
+                .map(any -> old.revised(number, Optional.empty()))
+                .orElse(old));
         return Optional.of(new Closing(
                         closed.values().stream()
                                 .filter(each -> each.revised() == number || each.passed() == number)

@@ -110,7 +110,6 @@ public final class Decide {
         Pending reviewed = guard.guarded(pending);
         reviewAccepted(state, before, reviewed, pending.touched());
         guard.pass(pending, reviewed);
-        guard.endRereading(pending);
         List<Version> versions = pending.touched().stream()
                 .map(pending::get)
                 .filter(version -> !state.version(version.id()).equals(Optional.of(version)))
@@ -138,7 +137,7 @@ public final class Decide {
                         .filter(place -> !state.place(place.file().fileId()).equals(Optional.of(place)))
                         .toList(),
                 cause.kind() == Change.Kind.ADOPTION ? Effect.NONE : effects.of(before, pending),
-                guard.result());
+                guard.result(pending));
     }
 
     /** The rows that count in each closed period after some steps, as if they were added. */

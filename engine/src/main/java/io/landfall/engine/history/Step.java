@@ -105,12 +105,7 @@ public sealed interface Step {
      *
      * @param outdated the versions that a held contract has processed again; their new rows need no further acceptance
      */
-    record Accept(long held, List<Version> outdated) implements Step {
-        /** Of a change that is no contract. */
-        public Accept(long held) {
-            this(held, List.of());
-        }
-    }
+    record Accept(long held, List<Version> outdated) implements Step {}
 
     /** Leaves a held change out. */
     record Decline(long held) implements Step {}

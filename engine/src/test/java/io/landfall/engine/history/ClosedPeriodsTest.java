@@ -13,6 +13,7 @@ import io.landfall.contract.internal.history.HeldChange;
 import io.landfall.contract.layout.FileRef;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -130,11 +131,11 @@ class ClosedPeriodsTest {
         sales.commit(new Step.ClosePeriod(period("2026-03")));
         long first = sales.withdraw("a.csv").number();
         sales.commit(new Step.ClosePeriod(period("2026-04")));
-        long second = sales.commit(new Step.Accept(first)).number();
+        long second = sales.commit(new Step.Accept(first, List.of())).number();
 
         assertThat(sales.counting()).hasSize(2);
         assertThat(sales.state.held()).extracting(HeldChange::number).containsExactly(second);
-        sales.commit(new Step.Accept(second));
+        sales.commit(new Step.Accept(second, List.of()));
         assertThat(sales.counting()).isEmpty();
     }
 

@@ -266,7 +266,7 @@ class OlderContractCasesTest {
         String march = data.put("march.csv", "2026-03-01,5");
         data.commit(new Step.ClosePeriod(CalendarPeriod.parse("2026-04").orElseThrow()));
         decide(data, april, "return");
-        data.commit(new Step.Accept(data.state.number()));
+        data.commit(new Step.Accept(data.state.number(), List.of()));
         assertThat(data.counting()).containsExactly("2026-03-01,5");
         assertThat(data.status(march)).isEqualTo(FileStatus.AMBER);
     }

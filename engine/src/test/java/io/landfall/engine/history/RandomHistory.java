@@ -179,7 +179,9 @@ final class RandomHistory implements AutoCloseable {
     private boolean decideAny() throws Exception {
         if (!dataset.state.held().isEmpty() && random.nextBoolean()) {
             long held = any(dataset.state.held()).number();
-            order(Change.Kind.ANSWER, random.nextInt(3) == 0 ? new Step.Decline(held) : new Step.Accept(held));
+            order(
+                    Change.Kind.ANSWER,
+                    random.nextInt(3) == 0 ? new Step.Decline(held) : new Step.Accept(held, List.of()));
         } else if (!dataset.state.doubted().isEmpty()) {
             Version version = any(dataset.state.doubted());
             Doubt doubt = version.decision().doubt().orElseThrow();

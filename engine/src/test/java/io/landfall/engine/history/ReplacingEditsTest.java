@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.Doubt;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +37,7 @@ class ReplacingEditsTest {
 
         long held = sales.commit(new Step.Replace(edit, other)).number();
         assertThat(sales.counting()).containsExactlyInAnyOrder(NAILS, BOLTS, PAINT);
-        sales.commit(new Step.Accept(held));
+        sales.commit(new Step.Accept(held, List.of()));
         assertThat(sales.counting()).containsExactlyInAnyOrder(NAILS, BOLTS, GLUE);
     }
 
@@ -77,7 +78,7 @@ class ReplacingEditsTest {
         String corrected = sales.put("march-new.csv", MORE_NAILS);
 
         long held = sales.commit(new Step.Replace(corrected, other)).number();
-        sales.commit(new Step.Accept(held));
+        sales.commit(new Step.Accept(held, List.of()));
 
         assertThat(sales.counting()).containsExactly(MORE_NAILS);
     }
@@ -105,7 +106,7 @@ class ReplacingEditsTest {
         String edit = sales.put("a.csv", MORE_NAILS, BOLTS);
 
         long held = sales.commit(new Step.Replace(edit, other)).number();
-        sales.commit(new Step.Accept(held));
+        sales.commit(new Step.Accept(held, List.of()));
 
         assertThat(sales.counting()).containsExactlyInAnyOrder(MORE_NAILS, BOLTS);
     }

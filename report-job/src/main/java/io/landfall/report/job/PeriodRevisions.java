@@ -1,8 +1,6 @@
 package io.landfall.report.job;
 
 import io.landfall.contract.event.EventData.ReportReady;
-import io.landfall.contract.internal.history.History;
-import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.json.Json;
@@ -45,7 +43,6 @@ final class PeriodRevisions {
      * @param contract its SHA-256
      * @param savedForm the number of the form's version; 0 for an installed form
      * @param closed whether it is of a closed period, whose revisions have numbers of their own
-     * @param reportId empty if 1.2 made it
      */
     record Revision(
             int number,
@@ -54,8 +51,7 @@ final class PeriodRevisions {
             int savedForm,
             Optional<Movements.Since> since,
             boolean closed,
-            Optional<List<OtherRows>> others,
-            Optional<String> reportId) {}
+            Optional<List<OtherRows>> others) {}
 
     private record Listed(String name, int number, long change, boolean isAutomatic, boolean isClosed) {}
 
@@ -72,24 +68,6 @@ final class PeriodRevisions {
         this.isAutomatic = request.command().orElse("").startsWith(ReportReady.AUTOMATIC);
         this.isClosed = PeriodCommands.isOfClosedPeriod(request.command());
         this.isOnChange = PeriodCommands.openPeriod(request.command()).isPresent();
-    }
-
-    /** The id of the last automatic report if no row of some days has changed since. */
-    Optional<String> current(History history, Days days) throws IOException {
-        long shown = listed().filter(Listed::isAutomatic)
-                .mapToLong(Listed::change)
-                .max()
-                .orElse(0);
-        if (shown == 0 || shown > history.state().number()) {
-            return Optional.empty();
-        }
-        for (long number = history.state().number(); number > shown; number--) {
-            if (history.change(number).orElseThrow().effect().slices().stream()
-                    .anyMatch(slice -> slice.span().isEmpty() || days.mayHave(slice.span()))) {
-                return Optional.empty();
-            }
-        }
-        return at(shown).flatMap(Revision::reportId);
     }
 
     /** The one before the requested one. An automatic report follows the automatic one, which its readers have got. */
@@ -123,13 +101,8 @@ final class PeriodRevisions {
     /** The number of a new one. One that is asked for skips those of the same change that have read other rows or rules of another dataset. */
     int next(long change) throws IOException {
         if (isOnChange) { // commands that gave way leave no gaps
-            return Math.min(
-                    revision,
-                    1
-                            + listed().filter(Listed::isAutomatic)
-                                    .mapToInt(Listed::number)
-                                    .max()
-                                    .orElse(0));
+            int last = listed().filter(Listed::isAutomatic).map(Listed::number).reduce(0, Math::max);
+            return Math.min(revision, last + 1);
         }
         int number = revision;
         while (!isAutomatic && !isClosed && isTaken(change, number)) {

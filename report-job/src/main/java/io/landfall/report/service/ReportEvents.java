@@ -26,13 +26,9 @@ final class ReportEvents {
     private ReportEvents() {}
 
     /** The events for an outcome; none if a newer generation replaces the report. */
-    static List<StageEvent> to(ReportOutcome outcome, Optional<String> command, Instant now) {
+    static List<StageEvent> to(ReportOutcome outcome, Instant now) {
         if (outcome instanceof Ready ready) {
-            List<StageEvent> events = ready(ready);
-            if (!command.equals(ready.report().commandId())) {
-                command.ifPresent(id -> events.add(covered(id, now)));
-            }
-            return events;
+            return ready(ready);
         }
         return outcome instanceof Refused refused ? refused(refused, Outcome.REFUSED, now) : List.of();
     }
@@ -82,7 +78,7 @@ final class ReportEvents {
                 new Command(Verb.REPORT.word(), arguments, "schedule"));
     }
 
-    /** The result of a command whose changes another report of its period shows. */
+    /** The result of a command that gives way to a newer one of its period. */
     static StageEvent covered(String commandId, Instant time) {
         return result(commandId, Outcome.DONE, Message.of("report.covered"), time);
     }

@@ -16,11 +16,6 @@ public record ClosedPeriod(
     /** The SHA-256 of an accepted contract, and the ids of the versions whose new rows were accepted with it. */
     public record Rereading(String contract, List<String> versions) {}
 
-    /** One that awaits no rows. */
-    public ClosedPeriod(CalendarPeriod period, Instant at, String by, long revised, long passed) {
-        this(period, at, by, revised, passed, Optional.empty());
-    }
-
     /** After a change that begins or ends a rereading. */
     public ClosedPeriod revised(long change, Optional<Rereading> now) {
         return new ClosedPeriod(period, at, by, change, 0, now);

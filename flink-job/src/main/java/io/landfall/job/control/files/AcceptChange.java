@@ -67,7 +67,7 @@ public final class AcceptChange implements Handler {
                     .with(Argument.REASON, asked.reason().english());
             return withdrawing.carryOut(
                     new Order(order.id(), order.verb(), request.arguments(), order.requestedBy()),
-                    new Step.Accept(number));
+                    new Step.Accept(number, List.of()));
         }
         Change.Kind kind = asked.kind() == Change.Kind.ARRIVAL ? Change.Kind.RESTORATION : asked.kind();
         Change.Cause cause =
@@ -75,7 +75,7 @@ public final class AcceptChange implements Handler {
         return OrderedChanges.reply(done, changes.commit(order, cause, () -> {
             undoing.requireKeptRows(dataset, held.inverse());
             undoing.recordWithdrawals(order, held.inverse(), done);
-            return List.of(new Step.Accept(number));
+            return List.of(new Step.Accept(number, List.of()));
         }));
     }
 
