@@ -50,8 +50,8 @@ services:
       - {type: tmpfs, target: /tmp}
     deploy:
       endpoint_mode: dnsrr
-      # 448M for the bot, and the rest for two workers while they run.
-      resources: {limits: {memory: "${BOT_MEMORY:-1536M}"}}
+      # 448M for the bot, and the rest for two workers and their SQL while they run.
+      resources: {limits: {memory: "${BOT_MEMORY:-2560M}"}}
       restart_policy: *restart
       update_config: *update
 

@@ -34,11 +34,16 @@
       <artifactId>hadoop-client-runtime</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.duckdb</groupId>
+      <artifactId>duckdb_jdbc</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- Only the worker gets Hadoop's client. In the bot it would take memory, and replace the XML parser. -->
+      <!-- Only the worker gets DuckDB and Hadoop's client. In the bot, the client would take memory, and replace the XML parser. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -51,7 +56,7 @@
             </goals>
             <configuration>
               <skip>${lib.skip}</skip>
-              <includeGroupIds>org.apache.hadoop</includeGroupIds>
+              <includeGroupIds>org.apache.hadoop,org.duckdb</includeGroupIds>
               <outputDirectory>${project.build.directory}/lib/worker</outputDirectory>
             </configuration>
           </execution>

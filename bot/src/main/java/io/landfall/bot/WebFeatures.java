@@ -10,6 +10,7 @@ import io.landfall.bot.api.UploadResults;
 import io.landfall.bot.campaign.RunPages;
 import io.landfall.bot.cell.CellPages;
 import io.landfall.bot.contracts.DatasetPages;
+import io.landfall.bot.contracts.EditorPages;
 import io.landfall.bot.contracts.MessagePages;
 import io.landfall.bot.deletion.DeletionPage;
 import io.landfall.bot.figure.FigurePages;
@@ -104,7 +105,15 @@ final class WebFeatures {
                         () -> parts.userName,
                         parts.clock),
                 new DatasetPages(parts.database, parts.datasets, parts.paused, parts.hdfs, parts.webCommands, overview),
-                new FormulaPages(parts.datasets, parts.hdfs, parts.settings.rows(), parts.remarks, parts.webCommands),
+                new EditorPages(parts.hdfs, parts.webCommands, parts.workerAnswers),
+                new FormulaPages(
+                        parts.datasets,
+                        parts.hdfs,
+                        parts.settings.rows(),
+                        parts.remarks,
+                        parts.webCommands,
+                        parts.workerAnswers,
+                        parts.settings.inbox()),
                 new FigurePages(parts.datasets, parts.settings.rows(), parts.remarks),
                 new MessagePages(parts.hdfs, parts.settings.kafka(), parts.webCommands),
                 new PicturePages(parts.settings.rows(), parts.remarks, parts.datasets),

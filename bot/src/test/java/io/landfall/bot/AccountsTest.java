@@ -9,6 +9,8 @@ import io.landfall.bot.text.Texts;
 import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.preview.EditRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +110,7 @@ class AccountsTest {
         Visitor anna = admin();
         Visitor limited = pages.visitor().join(anna.invite("role", "sender", "datasets", "climate-daily"), "Boris");
         pages.lone.answerCommands(any -> "done", EventData.Outcome.DONE);
+        pages.lone.worker.answer(EditRequest.class, request -> Message.text("done"));
 
         for (String changes : List.of(
                 "[{'set': 'rules', 'to': [{'formula': '[a] IN [climate-hourly]![b]'}]}]",

@@ -28,6 +28,8 @@ import io.landfall.contract.message.Phrases;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.preview.EditRequest;
+import io.landfall.engine.preview.MatchRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +37,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +77,8 @@ final class EditorInTheBrowserTest {
                   - {name: field, physicalName: Поле, logicalType: string}
             """;
 
+    private static final BlockingQueue<EditRequest> TRIED = new LinkedBlockingQueue<>();
+
     @TempDir
     private static Path folder;
 
@@ -87,6 +92,11 @@ final class EditorInTheBrowserTest {
         browser = Browser.start(folder.resolve("profile"), false);
         hdfs = new NameNodeStub();
         bot = new LoneBot(folder, hdfs.address());
+        bot.worker.answer(MatchRequest.class, request -> Message.text("done"));
+        bot.worker.answer(EditRequest.class, request -> {
+            TRIED.add(request);
+            return Message.text("done");
+        });
         server = bot.bot.pages(0);
     }
 
@@ -114,7 +124,7 @@ final class EditorInTheBrowserTest {
         open(language, "/datasets/harvest/edit");
         fillIn(half);
         click("#check");
-        Map<String, String> tried = answer("try");
+        Map<String, String> tried = tried();
         browser.await("#save");
         browser.await(".tabs [aria-current=true][href$=settings]");
         assertThat(PageFit.problems(browser, "editor-" + language)).isEmpty();
@@ -144,7 +154,7 @@ final class EditorInTheBrowserTest {
 
         open(language, "/datasets/harvest/edit");
         click("#check");
-        assertThat(answer("try")).containsEntry("changes", "[]");
+        assertThat(tried()).containsEntry("changes", "[]");
         open(language, "/datasets/harvest/settings");
         click(".history button");
         assertThat(answer("revert"))
@@ -160,7 +170,7 @@ final class EditorInTheBrowserTest {
             click("#fixed-form summary");
             click("#fixed-form input");
             click("#check");
-            Edits.apply(Edit.parse(answer("try").getOrDefault("changes", "")), editor);
+            Edits.apply(Edit.parse(tried().getOrDefault("changes", "")), editor);
             browser.await("#save");
 
             assertThat(editor.contract().overview().summaries().form().isPresent())
@@ -182,7 +192,7 @@ final class EditorInTheBrowserTest {
         choose("[data-member=months]", "3");
         browser.driver().executeScript("document.querySelector('[data-set=first] [value=tons]').click()");
         click("#check");
-        Edits.apply(Edit.parse(answer("try").getOrDefault("changes", "")), editor);
+        Edits.apply(Edit.parse(tried().getOrDefault("changes", "")), editor);
         browser.await("#save");
 
         assertThat(editor.contract().overview().summaries().form())
@@ -216,7 +226,7 @@ final class EditorInTheBrowserTest {
     @Test
     void triesTheWiderTypeThatAFileProposes() throws Exception {
         open("en", "/datasets/harvest/edit?column=Тонн&type=number");
-        assertThat(Edit.parse(answer("try").getOrDefault("changes", "")))
+        assertThat(Edit.parse(tried().getOrDefault("changes", "")))
                 .containsExactly(Edit.of("tons", Attribute.TYPE, "number"));
         browser.await("#save");
 
@@ -322,9 +332,8 @@ final class EditorInTheBrowserTest {
                         "proposed []",
                         ""));
 
-        CompletableFuture<Void> opened = CompletableFuture.runAsync(() -> open(language, "/datasets/harvest/columns"));
-        assertThat(answer("match")).isEqualTo(Map.of("dataset", "harvest"));
-        opened.get();
+        open(language, "/datasets/harvest/columns");
+        assertThat(bot.worker.asked).contains(new MatchRequest("harvest", Optional.empty()));
         assertThat(browser.await("#headers").getText()).contains("Т-17 · Т-18", "<i>Поле", "<b>Луг");
         assertThat(new Select(browser.await("[name='header.Номер талонов']")).getOptions())
                 .extracting(option -> option.getDomAttribute("value"))
@@ -401,6 +410,13 @@ final class EditorInTheBrowserTest {
                         number, TestEvents.BEGIN, "web", List.of(), Map.of("harvest", sha256), Optional.empty()));
     }
 
+    /** The next trial that the worker gets, as the arguments of a command. */
+    private static Map<String, String> tried() throws Exception {
+        Eventually.holds(() -> !TRIED.isEmpty());
+        EditRequest request = TRIED.remove();
+        return Map.of("dataset", request.dataset(), "changes", request.changes().orElseThrow());
+    }
+
     /** Answers the next command, and returns its arguments. */
     private static Map<String, String> answer(String verb) throws Exception {
         StageEvent event = bot.awaitCommand();
@@ -435,7 +451,7 @@ final class EditorInTheBrowserTest {
                                 + "customProperties: [{property: landfall.delivery, value: [day]}, {property: landfall.senders, value: [{name: Заря}]}]\n"));
         open("ru", "/datasets/harvest/settings");
         click("#adopt-series");
-        assertThat(Edit.parse(answer("try").getOrDefault("changes", "")))
+        assertThat(Edit.parse(tried().getOrDefault("changes", "")))
                 .containsExactly(Edit.of("", Attribute.SERIES, Map.of("kind", "cumulative")));
         browser.await("#save");
 
@@ -446,7 +462,7 @@ final class EditorInTheBrowserTest {
         browser.await("[data-sender] [data-member=name]").sendKeys("-2");
         assertThat(PageFit.problems(browser, "series")).isEmpty();
         click("#check");
-        assertThat(Edit.parse(answer("try").getOrDefault("changes", "")))
+        assertThat(Edit.parse(tried().getOrDefault("changes", "")))
                 .containsExactly(
                         Edit.of(
                                 "",

@@ -16,6 +16,8 @@ import io.landfall.contract.internal.recording.Units;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
+import io.landfall.engine.preview.EditRequest;
+import io.landfall.engine.preview.FormulaRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +65,9 @@ final class FormulasInTheBrowserTest {
         browser = Browser.start(folder.resolve("profile"), false);
         hdfs = new NameNodeStub();
         bot = new LoneBot(folder, hdfs.address());
+        bot.worker.answer(
+                FormulaRequest.class, request -> preview(request.changes().contains(TYPO)));
+        bot.worker.answer(EditRequest.class, request -> Message.text("done"));
         server = bot.bot.pages(0);
         bot.publishWith(bot.bot.publishEvents(FormulasInTheBrowserTest::carryOut)::publishWaiting);
     }
@@ -230,8 +235,6 @@ final class FormulasInTheBrowserTest {
             String changes = command.arguments().getOrDefault("changes", "");
             if (command.verb().equals("edit")) {
                 save(inForce.document(), changes);
-            } else {
-                hdfs.write(FormulaPreview.path(event.id()), preview(changes.contains(TYPO)));
             }
             bot.answer(event, reason -> "done", EventData.Outcome.DONE);
         }

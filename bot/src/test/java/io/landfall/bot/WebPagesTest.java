@@ -22,6 +22,7 @@ import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.store.ContractSet;
+import io.landfall.engine.preview.EditRequest;
 import io.landfall.engine.preview.RejectsRequest;
 import io.landfall.engine.preview.WorkbookRequest;
 import io.landfall.engine.worker.NoAnswerException;
@@ -378,6 +379,30 @@ class WebPagesTest {
         HttpResponse<String> refused = get(page + "/workbook");
         assertThat(refused.statusCode()).isEqualTo(409);
         assertThat(refused.body()).contains("was not made", "it is not sealed");
+    }
+
+    @Test
+    void keepsTheLateRefusalOfATrialWithoutTheJob() throws Exception {
+        CountDownLatch read = new CountDownLatch(1);
+        bot.worker.answer(EditRequest.class, request -> {
+            read.await();
+            throw new NoAnswerException(Message.text("nothing to try in " + request.dataset()));
+        });
+
+        Future<HttpResponse<String>> unanswered = browser.sendAsync(
+                request("/datasets/climate-daily/try")
+                        .POST(BodyPublishers.noBody())
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+        Eventually.holds(() -> {
+            bot.clock.pass(Duration.ofSeconds(5));
+            return unanswered.isDone();
+        });
+        String later = unanswered.get().headers().firstValue("Location").orElseThrow();
+        read.countDown();
+
+        Eventually.holds(() -> get(later).statusCode() == 409);
+        assertThat(get(later).body()).isEqualTo("nothing to try in climate-daily");
     }
 
     @Test

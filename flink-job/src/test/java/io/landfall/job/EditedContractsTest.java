@@ -1,6 +1,7 @@
 package io.landfall.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
@@ -15,10 +16,15 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.preview.EditRequest;
+import io.landfall.engine.preview.FormulaRequest;
+import io.landfall.engine.preview.MatchRequest;
+import io.landfall.engine.worker.WorkerPool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,9 +33,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -325,6 +333,28 @@ class EditedContractsTest {
         assertThat(preview("kiln", changes, "+x").after())
                 .extracting(FormulaPreview.Point::max)
                 .containsExactly(150.0, 225.0);
+    }
+
+    @Test
+    @Tag("heavy")
+    void theWorkerTriesFormulasAndEditsInItsOwnProcess() throws Exception {
+        propose("oven.csv", "Batch,Heat\nred,100\nblue,250\n", "oven");
+        Optional<ProposedContract> proposed =
+                Optional.of(Json.read(hdfs.readExisting(Layout.draft("oven")), ProposedContract.class));
+        String changes = json(Edit.of("+x", Attribute.HEADER, "Half"), Edit.of("+x", Attribute.FORMULA, "[Heat] / 2"));
+
+        try (WorkerPool worker = new WorkerPool(hdfs.root())) {
+            assertThat(worker.ask(new FormulaRequest("oven", changes, "+x", proposed, job.inbox()))
+                            .result()
+                            .orElseThrow()
+                            .after())
+                    .extracting(FormulaPreview.Point::max)
+                    .containsExactly(50.0, 125.0);
+            assertThat(worker.ask(new MatchRequest("fruit", proposed)).english())
+                    .isEqualTo("0 of 2 columns match");
+            assertThatThrownBy(() -> worker.ask(new EditRequest("fruit", Optional.of("[]"))))
+                    .hasMessage(Message.of("edit.same").english());
+        }
     }
 
     private static FormulaPreview.Result preview(String dataset, String changes, String subject) throws Exception {

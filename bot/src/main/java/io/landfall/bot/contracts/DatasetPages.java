@@ -68,8 +68,10 @@ public final class DatasetPages implements WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/datasets/{dataset}", context -> one(context, context.queryParam("saved") != null));
         routes.get("/datasets/{dataset}/settings", context -> one(context, true));
-        new EditorPages(hdfs, commands).addTo(routes);
         for (Verb verb : Verb.all(Verb.Trait.PAGE)) {
+            if (verb == Verb.TRY) {
+                continue; // see EditorPages
+            }
             routes.post("/datasets/{dataset}/" + verb.word(), context -> {
                 Request request = verb.with(Argument.DATASET, dataset(context));
                 commands.answerForm(

@@ -7,6 +7,7 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.bot.web.WorkerAnswers;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
@@ -14,8 +15,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
-import io.landfall.contract.event.EventData.CommandResult;
-import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.internal.columns.HeaderTimeline;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
@@ -24,6 +23,9 @@ import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ColumnMatches;
 import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.preview.EditRequest;
+import io.landfall.engine.preview.MatchRequest;
+import io.landfall.engine.worker.NoAnswerException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -31,20 +33,23 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The editor of contracts and proposals, and the pages that match the columns of a proposal, or of waiting files, with those of a dataset. */
-final class EditorPages implements WebFeature {
+public final class EditorPages implements WebFeature {
     private final ShownContracts contracts;
     private final LedgerFiles hdfs;
     private final WebCommands commands;
+    private final WorkerAnswers worker;
 
-    EditorPages(LedgerFiles hdfs, WebCommands commands) {
+    public EditorPages(LedgerFiles hdfs, WebCommands commands, WorkerAnswers worker) {
         this.contracts = new ShownContracts(hdfs);
         this.hdfs = hdfs;
         this.commands = commands;
+        this.worker = worker;
     }
 
     @Override
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/datasets/{dataset}/edit", this::editor);
+        routes.post("/datasets/{dataset}/try", this::tryContract);
         routes.get("/datasets/{dataset}/match", this::showMatching);
         routes.post("/datasets/{dataset}/match", this::join);
         routes.get("/datasets/{dataset}/columns", this::showHeaders);
@@ -58,29 +63,43 @@ final class EditorPages implements WebFeature {
         Pages.show(context, "editor/page", Map.of("form", new EditorForm(values, Pages.texts(context))));
     }
 
-    /** The job collects the headers when the page is opened. The page then gets an address at which its updates send no command. */
+    /** The forecast of a proposal needs the job's stages. The job also answers what only programs send. */
+    private void tryContract(Context context) throws IOException, InterruptedException {
+        String dataset = ShownContracts.dataset(context);
+        Request request = WebCommands.withForm(context, Verb.TRY.with(Argument.DATASET, dataset));
+        commands.check(context, request);
+        if (request.problem().isPresent()
+                || request.find(Argument.PREVIEW).isPresent()
+                || contracts.proposal(dataset).isPresent()) {
+            commands.answer(context, request);
+        } else {
+            commands.answer(context, worker.begin(new EditRequest(dataset, request.find(Argument.CHANGES))));
+        }
+    }
+
+    /** The worker collects the headers when the page is opened. The page then gets an address at which its updates do not ask again. */
     private void showHeaders(Context context) throws IOException, InterruptedException {
         String dataset = ShownContracts.dataset(context);
         DatasetContract contract = new Attributes(contracts.document(dataset)).contract();
         Optional<byte[]> json =
                 context.queryParam("collected") == null ? Optional.empty() : hdfs.read(HeaderTimeline.path(dataset));
-        Optional<CommandResult> result = json.isPresent()
-                ? Optional.empty()
-                : commands.read(context, Verb.MATCH.with(Argument.DATASET, dataset));
-        if (result.filter(done -> done.outcome() == Outcome.DONE).isPresent()) {
-            context.redirect("/datasets/" + dataset + "/columns?collected=true");
-            return;
+        String message = "";
+        if (json.isEmpty()) {
+            commands.check(context, Verb.MATCH.with(Argument.DATASET, dataset));
+            MatchRequest request = new MatchRequest(dataset, Optional.empty());
+            try {
+                if (worker.await(context, request, contract.sha256(), WorkerAnswers.PAGE_TIMEOUT)
+                        .isPresent()) {
+                    context.redirect("/datasets/" + dataset + "/columns?collected=true");
+                    return;
+                }
+            } catch (NoAnswerException e) {
+                message = Pages.texts(context).said(e.coded());
+            }
         }
-        Pages.show(
-                context,
-                "editor/columns",
-                Map.of(
-                        "headers",
-                        json.map(bytes -> new ShownHeaders(contract, Json.read(bytes, HeaderTimeline.class), false)),
-                        "message",
-                        result.map(CommandResult::coded)
-                                .map(Pages.texts(context)::said)
-                                .orElse("")));
+        Optional<ShownHeaders> headers =
+                json.map(bytes -> new ShownHeaders(contract, Json.read(bytes, HeaderTimeline.class), false));
+        Pages.show(context, "editor/columns", Map.of("headers", headers, "message", message));
     }
 
     private void matchHeaders(Context context) throws IOException, InterruptedException {
@@ -106,10 +125,9 @@ final class EditorPages implements WebFeature {
         Optional<Matching> matching = matching(context);
         String message = "";
         if (matching.isEmpty()) {
-            message = commands.read(context, request(Verb.MATCH, context))
-                    .map(CommandResult::coded)
-                    .map(Pages.texts(context)::said)
-                    .orElse("");
+            commands.check(context, request(Verb.MATCH, context));
+            Optional<ProposedContract> proposal = contracts.proposal(ShownContracts.dataset(context));
+            message = worker.sentence(context, new MatchRequest(target(context), proposal), "");
             matching = matching(context);
         }
         Pages.show(context, "editor/match", Map.of("matching", matching, "message", message));
@@ -127,7 +145,7 @@ final class EditorPages implements WebFeature {
         }
     }
 
-    /** Empty until the job has compared the two contracts. */
+    /** Empty until the worker has compared the two contracts. */
     private Optional<Matching> matching(Context context) throws IOException {
         ProposedContract proposal =
                 contracts.proposal(ShownContracts.dataset(context)).orElseThrow(NotFoundResponse::new);

@@ -28,7 +28,7 @@ public final class ShownContracts {
         return dataset;
     }
 
-    Optional<ProposedContract> proposal(String dataset) throws IOException {
+    public Optional<ProposedContract> proposal(String dataset) throws IOException {
         return hdfs.read(Layout.draft(dataset)).map(json -> Json.read(json, ProposedContract.class));
     }
 

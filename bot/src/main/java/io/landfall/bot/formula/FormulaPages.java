@@ -15,21 +15,22 @@ import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebCommands;
 import io.landfall.bot.web.WebFeature;
+import io.landfall.bot.web.WorkerAnswers;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.InvalidEditException;
-import io.landfall.contract.event.EventData.CommandResult;
-import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.formula.FormulaText;
-import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.preview.FormulaRequest;
+import io.landfall.engine.worker.NoAnswerException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,15 +43,24 @@ public final class FormulaPages implements WebFeature {
     private final RowsDatabase rows;
     private final DatasetRemarks remarks;
     private final WebCommands commands;
+    private final WorkerAnswers worker;
+    private final Path inbox;
 
-    /** Takes its parts. */
     public FormulaPages(
-            Datasets datasets, LedgerFiles hdfs, RowsDatabase rows, DatasetRemarks remarks, WebCommands commands) {
+            Datasets datasets,
+            LedgerFiles hdfs,
+            RowsDatabase rows,
+            DatasetRemarks remarks,
+            WebCommands commands,
+            WorkerAnswers worker,
+            Path inbox) {
         this.datasets = datasets;
         this.hdfs = hdfs;
         this.rows = rows;
         this.remarks = remarks;
         this.commands = commands;
+        this.worker = worker;
+        this.inbox = inbox;
     }
 
     @Override
@@ -64,6 +74,8 @@ public final class FormulaPages implements WebFeature {
         return context -> {
             try {
                 handler.handle(context);
+            } catch (NoAnswerException e) {
+                context.status(HttpStatus.CONFLICT).result(Pages.texts(context).said(e.coded()));
             } catch (InvalidEditException e) {
                 context.status(HttpStatus.CONFLICT).result(Pages.texts(context).said(e.coded()));
             } catch (FormulaException e) {
@@ -120,7 +132,7 @@ public final class FormulaPages implements WebFeature {
                         "changes", contract.changes()));
     }
 
-    private void preview(Context context) throws IOException, InterruptedException {
+    private void preview(Context context) throws IOException, InterruptedException, NoAnswerException {
         UnsavedContract contract = unsaved(context);
         ItemForm form = form(context);
         Optional<String> ambiguous = form.ambiguous();
@@ -134,7 +146,7 @@ public final class FormulaPages implements WebFeature {
         }
     }
 
-    /** A figure needs no job: PostgreSQL has its rows. */
+    /** A figure needs no worker: PostgreSQL has its rows. */
     private void previewFigure(Context context, UnsavedContract contract, ItemForm form) {
         DatasetContract own = contract.now().contract();
         String formula = form.required("formula");
@@ -152,47 +164,30 @@ public final class FormulaPages implements WebFeature {
 
     private static void showMistake(Context context, UnsavedContract contract, FormulaPreview.Mistake mistake) {
         FormulaPreview preview = new FormulaPreview("", Map.of(), Optional.of(mistake), Optional.empty());
-        Pages.show(
-                context,
-                "formulas/preview",
-                Map.of(
-                        "shown",
-                        new ShownPreview(
-                                preview,
-                                mistake.subject(),
-                                form(context),
-                                contract.now().contract())));
+        showPreview(context, contract, preview, mistake.subject());
+    }
+
+    private static void showPreview(Context context, UnsavedContract contract, FormulaPreview preview, String subject) {
+        ShownPreview shown =
+                new ShownPreview(preview, subject, form(context), contract.now().contract());
+        Pages.show(context, "formulas/preview", Map.of("shown", shown));
     }
 
     private void previewRows(Context context, UnsavedContract contract, ItemForm form)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, NoAnswerException {
         ItemEdits.Step step = ItemEdits.tried(form, contract.now());
         if (step.subject().isEmpty()) {
             throw form.refusal("stale");
         }
         contract.apply(step.edits());
-        Optional<CommandResult> result = commands.read(
-                context,
-                Verb.TRY
-                        .with(Argument.DATASET, ShownContracts.dataset(context))
-                        .with(Argument.CHANGES, contract.changes())
-                        .with(Argument.PREVIEW, step.subject()));
-        if (result.isEmpty()) {
-            context.status(HttpStatus.ACCEPTED).result(form.texts().get("formulas.waiting"));
-            return;
-        }
-        if (result.get().outcome() != Outcome.DONE) {
-            throw new InvalidEditException(result.get().coded());
-        }
-        FormulaPreview preview = hdfs.read(FormulaPreview.path(result.get().commandId()))
-                .map(json -> Json.read(json, FormulaPreview.class))
-                .orElseThrow(() -> form.refusal("lost"));
-        Pages.show(
-                context,
-                "formulas/preview",
-                Map.of(
-                        "shown",
-                        new ShownPreview(
-                                preview, step.subject(), form, contract.now().contract())));
+        String dataset = ShownContracts.dataset(context);
+        commands.check(context, Verb.TRY.with(Argument.DATASET, dataset).with(Argument.CHANGES, contract.changes()));
+        FormulaRequest request = new FormulaRequest(
+                dataset, contract.changes(), step.subject(), new ShownContracts(hdfs).proposal(dataset), inbox);
+        worker.await(context, request, contract.now().contract().sha256(), WorkerAnswers.PAGE_TIMEOUT)
+                .ifPresentOrElse(
+                        preview -> showPreview(context, contract, preview, step.subject()),
+                        () -> context.status(HttpStatus.ACCEPTED)
+                                .result(form.texts().get("formulas.waiting")));
     }
 }

@@ -8,11 +8,21 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
 
 /** The connection on which a request came. */
 public final class ClientConnection {
+    private static final long CHECK_MILLIS = 250;
+
     private final EndPoint endPoint;
 
     /** Of a request that is being handled. */
@@ -36,6 +46,24 @@ public final class ClientConnection {
             return selector.selectNow() > 0 && channel.socket().getInputStream().available() == 0;
         } catch (ClosedChannelException | CancelledKeyException | SocketException e) {
             return true;
+        }
+    }
+
+    /** Waits until a result is complete, and returns it; empty if the deadline has passed or the client has left. */
+    <F extends Future<?>> Optional<F> await(Supplier<F> result, Clock clock, Instant deadline)
+            throws IOException, InterruptedException {
+        while (true) {
+            F awaited = result.get();
+            try {
+                awaited.get(CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                return Optional.of(awaited);
+            } catch (ExecutionException e) {
+                return Optional.of(awaited); // the caller takes the failure from it
+            } catch (TimeoutException e) {
+                if (clock.instant().isAfter(deadline) || isClosed()) {
+                    return Optional.empty();
+                }
+            }
         }
     }
 

@@ -22,18 +22,16 @@ import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.worker.NoAnswerException;
 import java.io.IOException;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
  * Sends the commands of the pages. A request waits a little for the result. A result that comes later is kept, and the page
@@ -44,8 +42,6 @@ public final class WebCommands implements EventReaction, WebFeature {
     public static final String ID_PREFIX = "web-";
 
     private static final String REQUESTER = "requester";
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
     private final Database database;
     private final OutgoingEvents events;
@@ -67,21 +63,6 @@ public final class WebCommands implements EventReaction, WebFeature {
         routes.get("/commands/{id}", this::lateResult);
     }
 
-    /** The result of a command that only reads; empty if there is none yet. The next request waits for the same command. */
-    public Optional<CommandResult> read(Context context, Request request) throws IOException, InterruptedException {
-        Command command = command(context, request);
-        Instant deadline = clock.instant().plus(REQUEST_TIMEOUT);
-        CompletableFuture<CommandResult> shared = results.shared(command);
-        if (!results.isUnderway(shared)) {
-            send(command, shared);
-        }
-        Optional<CommandResult> result = await(context, shared, deadline);
-        if (result.isPresent()) {
-            results.forget(shared);
-        }
-        return result;
-    }
-
     /** Refuses a visitor who may not give a command, without sending it. */
     public void check(Context context, Request request) {
         requester(context, request);
@@ -90,10 +71,6 @@ public final class WebCommands implements EventReaction, WebFeature {
     /** Lets the commands of a request pass without a person. The caller must check each of them itself. */
     public static void permitAs(Context context, String requester) {
         context.attribute(REQUESTER, requester);
-    }
-
-    private Command command(Context context, Request request) {
-        return new Command(request.verb().word(), request.arguments(), requester(context, request));
     }
 
     private String requester(Context context, Request request) {
@@ -132,32 +109,6 @@ public final class WebCommands implements EventReaction, WebFeature {
         return ID_PREFIX + UUID.randomUUID();
     }
 
-    /** Returns the command's id. */
-    private String send(Command command, CompletableFuture<CommandResult> result) {
-        String id = newId();
-        database.change(transaction -> {
-            events.publishCommand(transaction, id, command, clock.instant());
-            results.add(id, command, result);
-        });
-        return id;
-    }
-
-    private Optional<CommandResult> await(Context context, CompletableFuture<CommandResult> result, Instant deadline)
-            throws IOException, InterruptedException {
-        ClientConnection client = new ClientConnection(context);
-        while (true) {
-            try {
-                return Optional.of(result.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
-            } catch (TimeoutException e) {
-                if (clock.instant().isAfter(deadline) || client.isClosed()) {
-                    return Optional.empty();
-                }
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("a result is never completed with an exception", e);
-            }
-        }
-    }
-
     /** Records that a person put a file at a path of the inbox. */
     public void recordSent(Person person, String path) {
         database.change(transaction -> records.done(transaction, newId(), person.onThePage(), "send", path));
@@ -179,17 +130,48 @@ public final class WebCommands implements EventReaction, WebFeature {
 
     /** Sends a command, and answers the request with its outcome, which the page shows. */
     public void answer(Context context, Request request) throws IOException, InterruptedException {
-        Instant deadline = clock.instant().plus(REQUEST_TIMEOUT);
-        CompletableFuture<CommandResult> result = new CompletableFuture<>();
-        String id = send(command(context, request), result);
-        reply(context, id, await(context, result, deadline));
+        Command command = new Command(request.verb().word(), request.arguments(), requester(context, request));
+        answerFrom(
+                context,
+                id -> database.change(transaction -> events.publishCommand(transaction, id, command, clock.instant())));
     }
 
-    /** The same with further arguments from the form fields of their names. */
+    /** The same for work that the worker does in the place of the job. */
+    public void answer(Context context, CompletableFuture<Message> work) throws IOException, InterruptedException {
+        answerFrom(context, id -> {
+            CompletableFuture<Message> unused = work.whenComplete((done, failure) -> results.complete(new CommandResult(
+                    id,
+                    failure == null ? Outcome.DONE : Outcome.REFUSED,
+                    failure == null ? done : NoAnswerException.of(failure).coded(),
+                    Optional.empty(),
+                    Optional.empty())));
+        });
+    }
+
+    private void answerFrom(Context context, Consumer<String> startWithId) throws IOException, InterruptedException {
+        Instant deadline = clock.instant().plus(WorkerAnswers.PAGE_TIMEOUT);
+        String id = newId();
+        CompletableFuture<CommandResult> result = new CompletableFuture<>();
+        results.add(id, result);
+        startWithId.accept(id);
+        reply(
+                context,
+                id,
+                new ClientConnection(context)
+                        .await(() -> result, clock, deadline)
+                        .map(CompletableFuture::join));
+    }
+
+    /** Sends a command with further arguments from the form. */
     public void answerForm(Context context, Request request) throws IOException, InterruptedException {
+        answer(context, withForm(context, request));
+    }
+
+    /** A request with further arguments from the form fields of their names. */
+    public static Request withForm(Context context, Request request) {
         Map<String, String> arguments = new TreeMap<>(request.arguments());
         request.verb().arguments().forEach(argument -> arguments.computeIfAbsent(argument.key(), context::formParam));
-        answer(context, new Request(request.verb(), arguments));
+        return new Request(request.verb(), arguments);
     }
 
     private void lateResult(Context context) {

@@ -2,6 +2,7 @@ package io.landfall.bot.web;
 
 import io.javalin.http.Context;
 import io.landfall.contract.internal.runtime.Daemons;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.worker.NoAnswerException;
 import io.landfall.engine.worker.Worker;
 import io.landfall.engine.worker.WorkerRequest;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +29,6 @@ public final class WorkerAnswers {
     /** A download can't ask again. */
     public static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final long CHECK_MILLIS = 250;
-
     /** The timers of a browser's hidden tabs may run only once a minute. */
     private static final long KEPT_MINUTES = 2;
 
@@ -39,7 +37,7 @@ public final class WorkerAnswers {
 
     private final Worker worker;
     private final Clock clock;
-    private final Map<Key, FutureTask<?>> calls = new HashMap<>();
+    private final Map<Key, CompletableFuture<Object>> calls = new HashMap<>();
 
     private record Key(WorkerRequest<?> request, String state) {}
 
@@ -56,14 +54,11 @@ public final class WorkerAnswers {
     public <A> Optional<A> await(Context context, WorkerRequest<A> request, String state, Duration timeout)
             throws IOException, InterruptedException, NoAnswerException {
         Instant deadline = clock.instant().plus(timeout);
-        ClientConnection client = new ClientConnection(context);
         Key key = new Key(request, state);
-        Optional<FutureTask<?>> call = start(key);
-        while (!isDoneSoon(call)) {
-            if (clock.instant().isAfter(deadline) || client.isClosed()) {
-                return Optional.empty();
-            }
-            call = call.or(() -> start(key));
+        Optional<CompletableFuture<Object>> call = new ClientConnection(context)
+                .await(() -> start(key).orElseGet(CompletableFuture::new), clock, deadline);
+        if (call.isEmpty()) {
+            return Optional.empty();
         }
         forget(key, call.orElseThrow());
         try {
@@ -76,37 +71,50 @@ public final class WorkerAnswers {
         }
     }
 
-    private synchronized boolean isDoneSoon(Optional<FutureTask<?>> call) throws InterruptedException {
-        if (call.filter(FutureTask::isDone).isEmpty()) {
-            TimeUnit.MILLISECONDS.timedWait(this, CHECK_MILLIS);
+    /** The answer or the refusal in the visitor's language; empty if the page should ask again. */
+    public String sentence(Context context, WorkerRequest<Message> request, String state)
+            throws IOException, InterruptedException {
+        try {
+            return await(context, request, state, PAGE_TIMEOUT)
+                    .map(Pages.texts(context)::said)
+                    .orElse("");
+        } catch (NoAnswerException e) {
+            return Pages.texts(context).said(e.coded());
         }
-        return call.filter(FutureTask::isDone).isPresent();
+    }
+
+    /** Starts a request whose answer no other shares. */
+    public CompletableFuture<Message> begin(WorkerRequest<Message> request) {
+        return start(new Key(request, WebCommands.newId()))
+                .orElseGet(() -> CompletableFuture.failedFuture(new NoAnswerException(Message.of("worker.busy"))))
+                .thenApply(Message.class::cast);
     }
 
     /** Empty if too many are underway. */
-    private synchronized Optional<FutureTask<?>> start(Key key) {
+    private synchronized Optional<CompletableFuture<Object>> start(Key key) {
         if (!calls.containsKey(key) && calls.size() == MAX_CALLS) {
-            calls.values().removeIf(FutureTask::isDone);
+            calls.values().removeIf(CompletableFuture::isDone);
         }
         if (!calls.containsKey(key) && calls.size() < MAX_CALLS) {
-            FutureTask<?> call = new FutureTask<>(() -> worker.ask(key.request()));
+            CompletableFuture<Object> call = new CompletableFuture<>();
             calls.put(key, call);
             Daemons.start("ask-worker", () -> run(key, call));
         }
         return Optional.ofNullable(calls.get(key));
     }
 
-    private void run(Key key, FutureTask<?> call) {
-        call.run();
-        synchronized (this) {
-            notifyAll();
+    private void run(Key key, CompletableFuture<Object> call) {
+        try {
+            call.complete(worker.ask(key.request()));
+        } catch (NoAnswerException | InterruptedException | RuntimeException | Error e) {
+            call.completeExceptionally(e);
         }
         // The timer must not keep an answer that was collected.
-        WeakReference<FutureTask<?>> kept = new WeakReference<>(call);
+        WeakReference<CompletableFuture<Object>> kept = new WeakReference<>(call);
         CompletableFuture.delayedExecutor(KEPT_MINUTES, TimeUnit.MINUTES).execute(() -> forget(key, kept.get()));
     }
 
-    private synchronized void forget(Key key, @Nullable FutureTask<?> call) {
+    private synchronized void forget(Key key, @Nullable CompletableFuture<Object> call) {
         calls.remove(key, call);
     }
 }

@@ -10,10 +10,10 @@ import { dataOf, fieldsOf, find } from "./elements.js";
  * @typedef {{summary: string, parameters?: Record<string, string>, type?: string, mistake?: Mistake, drawing?: Drawing}} Preview see ShownPreview.java
  */
 
-/** The job has not answered yet; the same request waits again. */
+/** The worker has not answered yet; the same request waits again. */
 const PENDING = 202;
 
-/** Asks for one preview at a time, so that typing builds no queue in the job. */
+/** Asks for one preview at a time, so that typing builds no queue in the worker. */
 export class Previews {
   /** Of the last file. @type {Record<string, string> | undefined} */
   parameters;

@@ -1,6 +1,9 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Edit;
 import java.text.Normalizer;
 import java.util.HashSet;
 import java.util.List;
@@ -112,5 +115,20 @@ public final class CleanNames {
     private static String latin(int letter) {
         int index = CYRILLIC.indexOf(letter);
         return index >= 0 ? LATIN[index] : OTHERS.getOrDefault(letter, Character.toString(letter));
+    }
+
+    /** A column whose name starts with a plus is new, and gets a name from its header. */
+    public static List<Edit> named(List<Edit> given, DatasetContract contract) {
+        CleanNames names = beside(contract.columns());
+        List<Edit> edits = given;
+        for (Edit header : given) {
+            if (header.set() == Attribute.HEADER && header.column().startsWith("+")) {
+                String name = names.column(header.text(), contract.columns().size() + 1);
+                edits = edits.stream()
+                        .map(edit -> edit.renamed(header.column(), name))
+                        .toList();
+            }
+        }
+        return edits;
     }
 }

@@ -8,6 +8,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -29,6 +30,17 @@ public interface FileLookup {
 
     default Optional<KnownFile> of(String dataset, String path) throws IOException {
         return read(dataset, state -> state.place(path).map(place -> KnownFile.of(state, place)));
+    }
+
+    /** The file at a path, or all files in the order of their arrival. */
+    default List<KnownFile> all(String dataset, Optional<String> path) throws IOException {
+        return path.isPresent()
+                ? of(dataset, path.get()).stream().toList()
+                : read(
+                        dataset,
+                        state -> state.places().stream()
+                                .map(place -> KnownFile.of(state, place))
+                                .toList());
     }
 
     /** The version that a generation brought, processed again or saw again, wherever it is now. */

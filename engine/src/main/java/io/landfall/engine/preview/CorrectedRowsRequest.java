@@ -31,11 +31,6 @@ public record CorrectedRowsRequest(String dataset, String fileId, Optional<Long>
     }
 
     @Override
-    public Class<Rows> answerType() {
-        return Rows.class;
-    }
-
-    @Override
     public Rows carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
         LedgerEntry entry =
                 new StoredFiles(hdfs).correctable(dataset, fileId, generation).orElseThrow(StoredFiles::notSealed);

@@ -33,11 +33,6 @@ public record RejectsRequest(String dataset, String fileId, Optional<Long> gener
     }
 
     @Override
-    public Class<RejectedRows> answerType() {
-        return RejectedRows.class;
-    }
-
-    @Override
     public Duration timeLimit() {
         return TIME_LIMIT;
     }
@@ -46,11 +41,7 @@ public record RejectsRequest(String dataset, String fileId, Optional<Long> gener
     public RejectedRows carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
         StoredFiles files = new StoredFiles(hdfs);
         DatasetContract inForce = files.contract(dataset);
-        return read(hdfs, files.correctable(dataset, fileId, generation).orElseThrow(StoredFiles::notSealed), inForce);
-    }
-
-    /** The same for an entry that is already found. */
-    public RejectedRows read(Hdfs hdfs, LedgerEntry entry, DatasetContract inForce) throws IOException {
+        LedgerEntry entry = files.correctable(dataset, fileId, generation).orElseThrow(StoredFiles::notSealed);
         return new RejectListing(RejectedRecords.of(hdfs, new PinnedContracts(hdfs), entry), filter, skip)
                 .read(entry.file(), inForce);
     }

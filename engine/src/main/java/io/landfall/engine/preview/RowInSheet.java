@@ -130,7 +130,7 @@ final class RowInSheet {
                 place.sheet(),
                 place.line() - LINES_AROUND,
                 2 * LINES_AROUND);
-        SheetView view = new FileSheet(entry.file(), Optional.empty(), sheet).view(hdfs);
+        SheetView view = new FileSheetRequest(entry.file(), Optional.empty(), sheet).carryOut(hdfs);
         boolean isOnlyTable = view.sheets().stream().filter(SheetView.Tab::read).count() == 1;
         return Optional.of(view.window())
                 .filter(window -> isOnlyTable || window.sheet().equals(place.sheet()))

@@ -25,11 +25,6 @@ public record RowRequest(String dataset, String version, long row, boolean withO
     public record Found(RowView row, SheetView.Window sheet, boolean isOriginal) {}
 
     @Override
-    public Class<Found> answerType() {
-        return Found.class;
-    }
-
-    @Override
     public Duration timeLimit() {
         return RejectsRequest.TIME_LIMIT;
     }

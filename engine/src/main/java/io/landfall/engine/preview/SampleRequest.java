@@ -8,7 +8,6 @@ import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.history.FileLookup;
 import io.landfall.engine.storage.ReadSample;
 import io.landfall.engine.worker.NoAnswerException;
 import io.landfall.engine.worker.WorkerRequest;
@@ -19,21 +18,12 @@ import java.util.Optional;
 public record SampleRequest(String dataset, String fileId, Optional<Long> generation)
         implements WorkerRequest<Message> {
     @Override
-    public Class<Message> answerType() {
-        return Message.class;
-    }
-
-    @Override
     public Message carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
         StoredFiles files = new StoredFiles(hdfs);
-        return write(hdfs, files, files.accepted(dataset, fileId, generation).orElseThrow(StoredFiles::notSealed));
-    }
-
-    /** The same for a version that is already found. */
-    public static Message write(Hdfs hdfs, FileLookup files, Version version) throws IOException {
+        Version version = files.accepted(dataset, fileId, generation).orElseThrow(StoredFiles::notSealed);
         LedgerEntry entry = files.entry(version.stored().file());
-        TableSample sample = new ReadSample(hdfs)
-                .read(entry, new ContractStore(hdfs).contract(entry.file().dataset(), entry.contractSha256()));
+        TableSample sample =
+                new ReadSample(hdfs).read(entry, new ContractStore(hdfs).contract(dataset, entry.contractSha256()));
         hdfs.write(Layout.sample(entry.file()), Json.bytes(sample));
         return Message.of("command.sample").with("rows", sample.rows().size()).with("file", version.name());
     }

@@ -22,11 +22,11 @@ import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.history.Decide;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.Step;
 import io.landfall.engine.history.VersionRows.Selection;
+import io.landfall.engine.history.rows.Comparing;
 import io.landfall.engine.history.rows.StoredVersionRows;
 import io.landfall.engine.question.DraftQuestions;
 import io.landfall.engine.worker.WorkerRequest;
@@ -94,11 +94,6 @@ public record SeriesRequest(String dataset, String sha256) implements WorkerRequ
     }
 
     @Override
-    public Class<Found> answerType() {
-        return Found.class;
-    }
-
-    @Override
     public Found carryOut(Hdfs hdfs) throws IOException {
         byte[] document = new ContractStore(hdfs).document(dataset, sha256);
         Attributes values = new Attributes(document);
@@ -157,15 +152,13 @@ public record SeriesRequest(String dataset, String sha256) implements WorkerRequ
 
     private static Change recompared(Hdfs hdfs, DatasetState state, Rules rules)
             throws IOException, ImpossibleStepException {
-        StoredVersionRows rows = new StoredVersionRows(hdfs, rules);
-        rows.know(state.versions());
         List<Step> steps = new ArrayList<>(List.of(new Step.Recompare(Map.of())));
         state.doubted().stream()
                 .filter(version -> version.status() == Decision.Status.WAITING)
                 .sorted(rules.order())
                 .forEach(version -> steps.add(new Step.Review(version.id(), Map.of())));
         Change.Cause cause = new Change.Cause(Change.Kind.CONTRACT, "", Instant.now(), "", Message.NONE, 0);
-        return new Decide(rules, rows).change(state, cause, steps);
+        return Comparing.under(rules.contract(), hdfs, state).decide().change(state, cause, steps);
     }
 
     private static Message result(Hdfs hdfs, DatasetState state, DatasetContract contract) throws IOException {

@@ -43,11 +43,6 @@ public record SpellingsRequest(String dataset, String column) implements WorkerR
     public record Groups(List<List<Value>> all) {}
 
     @Override
-    public Class<Groups> answerType() {
-        return Groups.class;
-    }
-
-    @Override
     public Groups carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
         DatasetContract contract = new StoredFiles(hdfs).contract(dataset);
         if (!AlikeTexts.canBeMerged(contract, column)) {

@@ -27,6 +27,9 @@ public final class StoredFiles implements FileLookup {
     private final Hdfs hdfs;
     private final Map<String, DatasetState> states = new HashMap<>();
 
+    /** Files that follow each other often share a unit. */
+    private Map<UnitRef, List<LedgerEntry>> lastUnit = Map.of();
+
     public StoredFiles(Hdfs hdfs) {
         this.hdfs = hdfs;
     }
@@ -39,6 +42,11 @@ public final class StoredFiles implements FileLookup {
                         .with("dataset", dataset)
                         .with("hint", Message.NONE)));
         return store.contract(dataset, sha256);
+    }
+
+    /** The document of the contract in force. */
+    byte[] document(String dataset) throws IOException, NoAnswerException {
+        return new ContractStore(hdfs).document(dataset, contract(dataset).sha256());
     }
 
     static NoAnswerException notSealed() {
@@ -93,8 +101,11 @@ public final class StoredFiles implements FileLookup {
 
     private Optional<LedgerEntry> among(List<String> units, FileRef file) throws IOException {
         for (String unit : units) {
-            for (LedgerEntry entry :
-                    hdfs.ledger().entries(new UnitRef(file.dataset(), unit)).orElse(List.of())) {
+            UnitRef wanted = new UnitRef(file.dataset(), unit);
+            if (!lastUnit.containsKey(wanted)) {
+                hdfs.ledger().entries(wanted).ifPresent(entries -> lastUnit = Map.of(wanted, entries));
+            }
+            for (LedgerEntry entry : lastUnit.getOrDefault(wanted, List.of())) {
                 if (entry.file().key().equals(file.key())) {
                     return Optional.of(entry);
                 }

@@ -40,11 +40,6 @@ public record WorkbookRequest(String dataset, String fileId, Optional<Long> gene
     }
 
     @Override
-    public Class<Written> answerType() {
-        return Written.class;
-    }
-
-    @Override
     public Duration timeLimit() {
         return RejectsRequest.TIME_LIMIT;
     }

@@ -70,11 +70,6 @@ public record ZoneRequest(String dataset, String sha256) implements WorkerReques
     }
 
     @Override
-    public Class<Found> answerType() {
-        return Found.class;
-    }
-
-    @Override
     public Found carryOut(Hdfs hdfs) throws IOException {
         byte[] document = new ContractStore(hdfs).document(dataset, sha256);
         Attributes values = new Attributes(document);

@@ -2,12 +2,14 @@ package io.landfall.engine.sql;
 
 import io.landfall.contract.dataset.ContractProblem;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Finds the first mistake in the SQL of a contract, by running it over a file without rows. */
 public final class SqlCheck {
@@ -29,13 +31,22 @@ public final class SqlCheck {
                         mistake.message().english()));
     }
 
-    /** The same for any language. */
-    public static Optional<Message> message(DatasetContract contract, Map<String, DatasetContract> others)
-            throws IOException {
-        return mistake(contract, others)
-                .map(mistake -> Message.of("common.about")
-                        .with("subject", mistake.line() == 0 ? contract.title() : mistake.file(contract.dataset()))
-                        .with("message", mistake.withPlace()));
+    /** Refuses a contract whose own SQL, or that of a dataset that reads it, would no longer run. */
+    public static void require(DatasetContract edited, Map<String, DatasetContract> inForce) throws IOException {
+        Map<String, DatasetContract> all = new TreeMap<>(inForce);
+        all.put(edited.dataset(), edited);
+        for (DatasetContract contract : all.values()) {
+            if (contract.sql()
+                    .filter(sql -> contract.equals(edited) || sql.datasets().contains(edited.dataset()))
+                    .isPresent()) {
+                mistake(contract, all).ifPresent(mistake -> {
+                    Message problem = Message.of("common.about")
+                            .with("subject", mistake.line() == 0 ? contract.title() : mistake.file(contract.dataset()))
+                            .with("message", mistake.withPlace());
+                    throw new InvalidEditException(Message.of("edit.invalid").with("problems", problem));
+                });
+            }
+        }
     }
 
     private static Optional<Mistake> mistake(DatasetContract contract, Map<String, DatasetContract> others)

@@ -1,9 +1,9 @@
 package io.landfall.engine.worker;
 
+import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
-import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The main class of a {@link WorkerProcess}. Each line of its input names the class of the request that is in its folder. */
@@ -25,8 +24,6 @@ public final class WorkerMain {
     static final String REQUEST = "request.json";
     static final String ANSWER = "answer.json";
     static final String PROBLEM = "problem.json";
-
-    private static final int MAX_ERROR_LENGTH = 300;
 
     private final Path home = Path.of(System.getProperty("java.io.tmpdir"));
     private @Nullable Hdfs hdfs;
@@ -68,19 +65,13 @@ public final class WorkerMain {
             publish(ANSWER, request.carryOut(hdfs()));
         } catch (NoAnswerException e) {
             publish(PROBLEM, new Problem(e.coded(), ""));
+        } catch (InvalidEditException e) {
+            publish(PROBLEM, new Problem(e.coded(), ""));
         } catch (IOException | ClassNotFoundException | RuntimeException e) {
             StringWriter trace = new StringWriter();
             e.printStackTrace(new PrintWriter(trace));
-            publish(PROBLEM, new Problem(failure(e), trace.toString()));
+            publish(PROBLEM, new Problem(NoAnswerException.of(e).coded(), trace.toString()));
         }
-    }
-
-    static Message failure(Exception cause) {
-        return Message.of("worker.failed")
-                .with(
-                        "error",
-                        UntrustedText.line(
-                                Objects.requireNonNullElse(cause.getMessage(), cause.toString()), MAX_ERROR_LENGTH));
     }
 
     private synchronized Hdfs hdfs() throws IOException {

@@ -65,7 +65,7 @@ public final class WorkerPool implements Worker, AutoCloseable {
             }
         } catch (IOException e) {
             LOG.warn("the worker can't be started or reached", e);
-            throw new NoAnswerException(WorkerMain.failure(e));
+            throw NoAnswerException.of(e);
         } finally {
             places.release();
         }

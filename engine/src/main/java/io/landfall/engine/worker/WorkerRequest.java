@@ -1,5 +1,7 @@
 package io.landfall.engine.worker;
 
+import com.fasterxml.jackson.databind.JavaType;
+import io.landfall.contract.json.Json;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,7 +13,11 @@ import java.time.Duration;
  * @param <A> the answer
  */
 public interface WorkerRequest<A> {
-    Class<A> answerType();
+    @SuppressWarnings("unchecked") // it is the argument that the request declares for A
+    default Class<A> answerType() {
+        JavaType own = Json.mapper().constructType(getClass());
+        return (Class<A>) own.findTypeParameters(WorkerRequest.class)[0].getRawClass();
+    }
 
     /**
      * Does the work in the calling process.

@@ -32,11 +32,6 @@ class WorkerPoolTest {
     /** What a child does. */
     public record Act(String what, Duration timeLimit) implements WorkerRequest<String> {
         @Override
-        public Class<String> answerType() {
-            return String.class;
-        }
-
-        @Override
         public String carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
             return switch (what) {
                 case "pid" -> String.valueOf(ProcessHandle.current().pid());

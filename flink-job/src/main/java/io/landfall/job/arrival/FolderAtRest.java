@@ -2,6 +2,7 @@ package io.landfall.job.arrival;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.FileNameCodec;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;

@@ -2,6 +2,7 @@ package io.landfall.job.arrival;
 
 import io.landfall.contract.internal.cloud.CloudFolder;
 import io.landfall.contract.layout.InboxNames;
+import io.landfall.engine.hdfs.FileNameCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.ClosedWatchServiceException;

@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.deletion.Deletion;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.job.arrival.FileNameCodec;
+import io.landfall.engine.hdfs.FileNameCodec;
 import io.landfall.job.config.JobContracts;
 import java.io.IOException;
 import java.nio.file.Files;

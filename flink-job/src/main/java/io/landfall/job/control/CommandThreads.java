@@ -34,8 +34,7 @@ final class CommandThreads {
     private final Group previews;
     private final Group longOnes;
     private final Group shortOnes;
-    private final ExecutorService formulas;
-    private final Map<List<Object>, CompletableFuture<Void>> lastTrials = new HashMap<>();
+    private final Map<String, CompletableFuture<Void>> lastTrials = new HashMap<>();
 
     private record Group(ExecutorService threads, Semaphore places) {}
 
@@ -43,7 +42,6 @@ final class CommandThreads {
         this.work = work;
         proofs = new Group(work.threads(LONG_AT_ONCE), new Semaphore(MAX_WAITING));
         previews = new Group(work.threads(LONG_AT_ONCE), new Semaphore(MAX_WAITING));
-        formulas = work.threads(LONG_AT_ONCE);
         longOnes = new Group(work.threads(LONG_AT_ONCE), new Semaphore(Integer.MAX_VALUE));
         shortOnes = new Group(work.threads(1), new Semaphore(Integer.MAX_VALUE));
     }
@@ -74,13 +72,12 @@ final class CommandThreads {
 
     /** The trials of one dataset run one after the other, so that its slow formulas leave a thread to the others. */
     private Executor ofTrial(Map<String, String> arguments) {
-        Executor pool = Argument.PREVIEW.in(arguments).isPresent() ? formulas : previews.threads();
-        List<Object> line = List.of(pool, Argument.DATASET.in(arguments));
+        String line = Argument.DATASET.in(arguments).orElse("");
         return task -> {
             lastTrials.values().removeIf(CompletableFuture::isDone);
             lastTrials.put(
                     line,
-                    lastTrials.getOrDefault(line, CompletableFuture.allOf()).thenRunAsync(task, pool));
+                    lastTrials.getOrDefault(line, CompletableFuture.allOf()).thenRunAsync(task, previews.threads()));
         };
     }
 

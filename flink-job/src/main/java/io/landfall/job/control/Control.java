@@ -10,6 +10,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.preview.SampleRequest;
 import io.landfall.engine.storage.PartRows;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
@@ -20,7 +21,6 @@ import io.landfall.job.control.contracts.EditAndReadAgain;
 import io.landfall.job.control.contracts.EditContract;
 import io.landfall.job.control.contracts.ExtendContract;
 import io.landfall.job.control.contracts.JoinDataset;
-import io.landfall.job.control.contracts.MatchColumns;
 import io.landfall.job.control.contracts.ProposeForFile;
 import io.landfall.job.control.contracts.RevertContract;
 import io.landfall.job.control.contracts.TryContract;
@@ -42,7 +42,6 @@ import io.landfall.job.control.files.ReinstateVersion;
 import io.landfall.job.control.files.ReplaceFile;
 import io.landfall.job.control.files.ReprocessFiles;
 import io.landfall.job.control.files.ResumeDataset;
-import io.landfall.job.control.files.SampleFile;
 import io.landfall.job.control.files.UndoChange;
 import io.landfall.job.control.files.VerifyFiles;
 import io.landfall.job.control.files.WithdrawFile;
@@ -136,7 +135,7 @@ public final class Control {
                                 new AcceptContract(contracts, hdfs, settings.inbox(), clock));
                     case CLOSE -> new ClosePeriod(contracts, hdfs, clock);
                     case LAND -> new LandCollected(contracts, hdfs);
-                    case SAMPLE -> new SampleFile(contracts, hdfs);
+                    case SAMPLE -> order -> sample(order, contracts, hdfs);
                     case REJECTS -> new ListRejects(contracts, hdfs);
                     case SUBSTITUTE ->
                         new MergeSpellings(contracts, hdfs, each, clock, new SubstituteValues(contracts, hdfs, clock));
@@ -166,13 +165,12 @@ public final class Control {
                     case REINSTATE -> new ReinstateVersion(contracts, hdfs, clock);
                     case FAIL -> new FailFile(contracts, hdfs, clock);
                     case CHECK -> new CheckContract(hdfs);
-                    case TRY -> new TryContract(contracts, hdfs, settings.inbox(), clock);
+                    case TRY, MATCH -> new TryContract(contracts, hdfs, settings.inbox(), clock);
                     case EDIT ->
                         new EditAndReadAgain(
                                 new EditContract(contracts, hdfs, settings.inbox(), clock), contracts, hdfs, each);
                     case REVERT -> new RevertContract(contracts, hdfs, settings.inbox(), clock);
                     case EXTEND -> new ExtendContract(contracts, hdfs, each, clock);
-                    case MATCH -> new MatchColumns(contracts, hdfs);
                     case JOIN -> new JoinDataset(contracts, hdfs, settings.inbox(), clock);
                     case VERIFY -> new VerifyFiles(contracts, hdfs, new Proof(hdfs, new PartRows(hdfs)), clock);
                     case JANITOR ->
@@ -309,5 +307,11 @@ public final class Control {
                         Optional.of(receipt.verb()),
                         Optional.ofNullable(receipt.arguments().get("dataset")),
                         receipt.coded()));
+    }
+
+    private static Answer sample(Order order, JobContracts contracts, Hdfs hdfs) throws IOException, RefusedException {
+        SampleRequest request = new SampleRequest(
+                order.dataset(contracts), order.required(Argument.FILE_ID), order.find(Argument.GENERATION));
+        return Answer.done(request.carryOut(hdfs));
     }
 }

@@ -7,6 +7,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.engine.history.Step;
+import io.landfall.engine.history.rows.Comparing;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;

@@ -20,6 +20,7 @@ import io.landfall.engine.check.FormCells;
 import io.landfall.engine.check.FormChecks;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.history.rows.Comparing;
 import io.landfall.engine.history.rows.StoredVersionRows;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -128,7 +129,7 @@ final class CheckedForms {
         FileRef file = version.stored().file();
         UnitRef unit = new UnitRef(file.dataset(), version.stored().unit());
         if (!units.containsKey(unit)) {
-            units.put(unit, Entries.unlessDamaged(hdfs, unit));
+            units.put(unit, Comparing.readableEntries(hdfs, unit));
         }
         Optional<LedgerEntry> entry = units.getOrDefault(unit, List.of()).stream()
                 .filter(each -> each.file().key().equals(file.key()) && each.status() == LedgerEntry.Status.SEALED)

@@ -66,12 +66,6 @@ public final class Commits {
         return locked(dataset, transaction -> reader.apply(transaction.state()));
     }
 
-    /** The change that steps would make. Its effect includes that of the contract, if the state has another. */
-    public Change preview(DatasetContract contract, List<? extends Step> steps)
-            throws IOException, ImpossibleStepException {
-        return locked(contract.dataset(), transaction -> transaction.preview(contract, steps));
-    }
-
     /** What a contract would do to the rows and totals of each closed period. */
     public List<Closing.Move> closedMoves(DatasetContract contract) throws IOException, ImpossibleStepException {
         return locked(contract.dataset(), transaction -> transaction.closedMoves(contract));
@@ -130,10 +124,11 @@ public final class Commits {
         }
         List<Version> outdated = locked(dataset, transaction -> {
             DatasetState state = transaction.state();
-            return writer.comparing().forms().outdated(state);
+            writer.comparing();
+            return writer.forms().outdated(state);
         });
         List<Claim> claims = new ArrayList<>(done.claims());
-        claims.addAll(new OutdatedRows(hdfs, this).claimForChecks(outdated));
+        claims.addAll(new OutdatedRows(hdfs).claimForChecks(outdated));
         return new Committed(done.change(), done.events(), claims);
     }
 
@@ -175,7 +170,7 @@ public final class Commits {
         DatasetContract contract =
                 locked(dataset, transaction -> of(dataset).writer().comparing().contract());
         List<Claim> claims = new ArrayList<>(done.claims());
-        claims.addAll(new OutdatedRows(hdfs, this).claim(contract, paths));
+        claims.addAll(new OutdatedRows(hdfs).claim(contract, paths));
         claims.addAll(new OutdatedQuestions(hdfs, this).claim(contract, paths));
         return new Committed(done.change(), done.events(), claims);
     }

@@ -10,11 +10,13 @@ import io.landfall.contract.store.ContractStore;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.history.Step;
+import io.landfall.engine.history.rows.Comparing;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ final class DatasetWriter {
     private String lastPinned = "";
     private @Nullable ChangeLog log;
     private @Nullable Comparing comparing;
+    private @Nullable CheckedForms forms;
     private volatile boolean mayHaveUnadopted = true;
     private volatile boolean isForm;
 
@@ -49,6 +52,7 @@ final class DatasetWriter {
     void release() {
         log = null;
         comparing = null;
+        forms = null;
         mayHaveUnadopted = true;
     }
 
@@ -125,12 +129,18 @@ final class DatasetWriter {
             if (contract.isPresent()) {
                 if (comparing == null || !comparing.contract().sha256().equals(hash)) {
                     comparing = Comparing.under(contract.get(), hdfs, log().state());
+                    forms = new CheckedForms(hdfs, contract.get(), comparing.rows());
                     isForm = contract.get().overview().summaries().form().isPresent();
                 }
                 return comparing;
             }
         }
         throw new FileNotFoundException("a readable contract of " + dataset);
+    }
+
+    /** Under the contract that {@link #comparing} has just found. */
+    CheckedForms forms() {
+        return Objects.requireNonNull(forms);
     }
 
     /** What {@link #comparing} found last. */
@@ -151,9 +161,7 @@ final class DatasetWriter {
     /** The steps that bring the state under a contract; none if that compares as the state's does. */
     List<Step> stepsTo(Comparing under) throws IOException {
         DatasetState state = log().state();
-        return contract(state.contract()).filter(under::isAlike).isPresent()
-                ? List.of()
-                : List.of(under.recompare(hdfs, state));
+        return under.stepsFrom(contract(state.contract()), hdfs, state);
     }
 
     private Optional<DatasetContract> contract(String hash) throws IOException {

@@ -12,30 +12,13 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.Successor;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
-import io.landfall.engine.hdfs.Hdfs;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The forms in which the ledger states verdicts. */
 final class Entries {
-    private static final Logger LOG = LoggerFactory.getLogger(Entries.class);
     private static final String STAGE = "sealing";
 
     private Entries() {}
-
-    /** The entries of a unit; none if its ledger file is missing or damaged, which must not stop other files. */
-    static List<LedgerEntry> unlessDamaged(Hdfs hdfs, UnitRef unit) throws IOException {
-        try {
-            return hdfs.ledger().entries(unit).orElse(List.of());
-        } catch (UncheckedIOException e) {
-            LOG.error("{}", e.getMessage());
-            return List.of();
-        }
-    }
 
     /** Whether it brought the rows of a version, which counted or waited. */
     static boolean hasRows(LedgerEntry entry) {

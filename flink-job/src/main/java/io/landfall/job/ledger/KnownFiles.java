@@ -41,17 +41,6 @@ public final class KnownFiles implements FileLookup {
         return history.entry(file);
     }
 
-    /** The file at a path, or all files in the order of their arrival. */
-    public List<KnownFile> all(String dataset, Optional<String> path) throws IOException {
-        return path.isPresent()
-                ? of(dataset, path.get()).stream().toList()
-                : commits.read(
-                        dataset,
-                        state -> state.places().stream()
-                                .map(place -> KnownFile.of(state, place))
-                                .toList());
-    }
-
     @Override
     public LedgerEntry entry(FileRef file) throws IOException {
         return history.entry(file).orElseThrow(() -> hdfs.notFound(Layout.ledger(UnitRef.of(file))));

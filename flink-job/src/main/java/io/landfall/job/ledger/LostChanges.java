@@ -11,6 +11,7 @@ import io.landfall.contract.internal.history.Snapshots;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.rows.Comparing;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -12,6 +12,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Step;
+import io.landfall.engine.history.rows.Comparing;
 import io.landfall.job.landing.generation.FileHistory;
 import java.io.IOException;
 import java.time.Instant;

@@ -14,6 +14,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.rows.Comparing;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

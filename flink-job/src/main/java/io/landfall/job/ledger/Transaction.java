@@ -16,6 +16,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
+import io.landfall.engine.history.rows.Comparing;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.generation.FileHistory;
@@ -62,18 +63,6 @@ final class Transaction {
 
     DatasetState state() throws IOException {
         return writer.refresh();
-    }
-
-    Change preview(DatasetContract contract, List<? extends Step> steps) throws IOException, ImpossibleStepException {
-        writer.pinned(contract.sha256());
-        DatasetState state = state();
-        Comparing inForce = writer.comparing();
-        Comparing under = inForce.contract().sha256().equals(contract.sha256())
-                ? inForce
-                : Comparing.under(contract, hdfs, state);
-        List<Step> all = new ArrayList<>(writer.stepsTo(under));
-        all.addAll(steps);
-        return under.decide().change(state, Committed.cause(Change.Kind.REVIEW, Instant.now()), all);
     }
 
     List<Closing.Move> closedMoves(DatasetContract contract) throws IOException, ImpossibleStepException {
@@ -174,7 +163,7 @@ final class Transaction {
                         new Unadopted(closed.entries(), List.of(), Instant.EPOCH), Map.of(unit.id(), closed.entries()));
                 continue;
             }
-            UnitSteps.Decided decided = new UnitSteps(hdfs, under, writer.log().state()).decide(closed);
+            UnitSteps.Decided decided = new UnitSteps(hdfs, under, writer.log().state()).decide(closed, writer.forms());
             Optional<Change> written = write(decided.change(), decided.entries());
             if (written.isPresent()) {
                 under.rows().sealed();
@@ -299,7 +288,7 @@ final class Transaction {
             Step review = new Step.Review(id, UnitSteps.lasting(LastingAnswers.read(hdfs, dataset), waiting.get()));
             Change change;
             try {
-                change = under.change(state, Committed.cause(Change.Kind.REVIEW, Instant.now()), List.of(review));
+                change = under.change(state, Comparing.review(), List.of(review));
             } catch (BlockMissingException e) {
                 LOG.warn("the version {} of {} is asked anew when someone answers: {}", id, dataset, e.getMessage());
                 return true;

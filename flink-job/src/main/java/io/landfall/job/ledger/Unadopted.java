@@ -12,6 +12,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Step;
+import io.landfall.engine.history.rows.Comparing;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ record Unadopted(List<LedgerEntry> entries, List<Version> removed, Instant kept)
 
     private static boolean lacksRows(Hdfs hdfs, Version.Stored stored, boolean isOld) throws IOException {
         for (LedgerEntry entry :
-                Entries.unlessDamaged(hdfs, new UnitRef(stored.file().dataset(), stored.unit()))) {
+                Comparing.readableEntries(hdfs, new UnitRef(stored.file().dataset(), stored.unit()))) {
             if (entry.file().key().equals(stored.file().key())) {
                 List<Part> parts = entry.parts(Part.Kind.CURATED);
                 return parts.isEmpty()

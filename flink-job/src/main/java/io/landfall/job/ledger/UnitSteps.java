@@ -16,6 +16,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Decide;
 import io.landfall.engine.history.Step;
+import io.landfall.engine.history.rows.Comparing;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,13 +41,13 @@ final class UnitSteps {
         this.content = new KnownContent(under.contract());
     }
 
-    Decided decide(ClosedUnit closed) throws IOException {
+    Decided decide(ClosedUnit closed, CheckedForms forms) throws IOException {
         LastingAnswers answers = LastingAnswers.read(hdfs, closed.unit().dataset());
         Optional<Reprocessing> again = Reprocessing.of(hdfs, closed.unit());
         Change.Cause cause = again.isPresent()
                 ? again.get().cause(hdfs, closed)
                 : new Change.Cause(Change.Kind.ARRIVAL, closed.unit().id(), closed.at(), "", Message.NONE, 0);
-        List<LedgerEntry> checked = under.forms().checked(closed.entries(), under, state);
+        List<LedgerEntry> checked = forms.checked(closed.entries(), under, state);
         if (again.isPresent() && checked.get(0).status() == Status.SEALED) {
             return reprocessed(again.get(), checked.get(0), cause, answers);
         }

@@ -13,6 +13,7 @@ import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.history.rows.Comparing;
 import io.landfall.engine.history.rows.Preview;
 import io.landfall.job.landing.generation.FileHistory;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.landfall.job.arrival;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.engine.hdfs.FileNameCodec;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

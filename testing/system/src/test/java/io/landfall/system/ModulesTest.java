@@ -25,6 +25,7 @@ class ModulesTest {
     void requestsForTheWorkerLoadWithoutHadoop() throws Exception {
         Path engine = Path.of("../../engine/target/classes");
         List<URL> libraries = new ArrayList<>(List.of(engine.toUri().toURL()));
+        libraries.add(Path.of("../../formats/target/classes").toUri().toURL()); // the bot has both modules
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             if (!entry.contains("/org/apache/hadoop/")) {
                 libraries.add(Path.of(entry).toUri().toURL());

@@ -16,7 +16,6 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.engine.preview.SampleRequest;
-import io.landfall.engine.worker.NoAnswerException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -66,13 +65,7 @@ public final class SamplePages implements WebFeature {
     private String write(Context context, FileRef file) throws IOException, InterruptedException {
         commands.check(context, Verb.SAMPLE.with(Argument.DATASET, file.dataset()));
         SampleRequest request = new SampleRequest(file.dataset(), file.fileId(), Optional.of((long) file.generation()));
-        try {
-            return worker.await(context, request, "", WorkerAnswers.PAGE_TIMEOUT)
-                    .map(Pages.texts(context)::said)
-                    .orElse("");
-        } catch (NoAnswerException e) {
-            return Pages.texts(context).said(e.coded());
-        }
+        return worker.sentence(context, request, "");
     }
 
     private Optional<TableSample> read(FileRef file) throws IOException {

@@ -2,7 +2,6 @@ package io.landfall.job.control.contracts;
 
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.EditWords;
@@ -20,8 +19,6 @@ import io.landfall.job.control.order.Order;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Applies the edits of commands to contracts in force. */
 final class ContractChanges {
@@ -41,23 +38,9 @@ final class ContractChanges {
         return store.document(order.required(Argument.DATASET), sha256);
     }
 
-    /** The edits of a command. A column whose name starts with a plus is new, and gets a name from its header. */
+    /** The edits of a command. */
     static List<Edit> edits(Order order, DatasetContract contract) {
-        return named(order.find(Argument.CHANGES).map(Edit::parse).orElse(List.of()), contract);
-    }
-
-    static List<Edit> named(List<Edit> given, DatasetContract contract) {
-        CleanNames names = CleanNames.beside(contract.columns());
-        List<Edit> edits = given;
-        for (Edit header : given) {
-            if (header.set() == Attribute.HEADER && header.column().startsWith("+")) {
-                String name = names.column(header.text(), contract.columns().size() + 1);
-                edits = edits.stream()
-                        .map(edit -> edit.renamed(header.column(), name))
-                        .toList();
-            }
-        }
-        return edits;
+        return CleanNames.named(order.find(Argument.CHANGES).map(Edit::parse).orElse(List.of()), contract);
     }
 
     /** Saves edits, unless someone gave one of their attributes another value after the author saw it. Returns whether anything changed. */
@@ -77,26 +60,11 @@ final class ContractChanges {
                         },
                         (changed, next) -> {
                             for (DatasetContract contract : changed) {
-                                checkSql(contract);
+                                SqlCheck.require(contract, contracts.latest().byDataset());
                             }
                         })
                 .isPresent();
         contracts.latest();
         return isChanged;
-    }
-
-    /** Refuses a contract whose own SQL, or that of a dataset that reads it, would no longer run. */
-    void checkSql(DatasetContract edited) throws IOException {
-        Map<String, DatasetContract> all = new TreeMap<>(contracts.latest().byDataset());
-        all.put(edited.dataset(), edited);
-        for (DatasetContract contract : all.values()) {
-            if (contract.sql()
-                    .filter(sql -> contract.equals(edited) || sql.datasets().contains(edited.dataset()))
-                    .isPresent()) {
-                SqlCheck.message(contract, all).ifPresent(problem -> {
-                    throw new InvalidEditException(Message.of("edit.invalid").with("problems", problem));
-                });
-            }
-        }
     }
 }

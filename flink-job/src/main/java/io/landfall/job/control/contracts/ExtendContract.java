@@ -16,6 +16,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.draft.ChosenAnswers;
+import io.landfall.engine.draft.CleanNames;
 import io.landfall.engine.draft.ContractDraft;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.layout.header.ColumnNames;
@@ -109,7 +110,7 @@ public final class ExtendContract implements Handler {
                                 "",
                                 Attribute.IGNORED_COLUMNS,
                                 added.stream().map(Column::source).toList()))
-                        : ContractChanges.named(
+                        : CleanNames.named(
                                 added.stream()
                                         .flatMap(column -> Edit.adding(column).stream())
                                         .toList(),

@@ -11,6 +11,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.draft.CleanNames;
 import io.landfall.engine.draft.ProposedHeaders;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.format.source.UnreadableFileException;
@@ -59,7 +60,7 @@ public final class ProposeAgain implements Handler {
     /** Changes are either edits, such as marks, or matches of headers. */
     private static ProposedContract changed(ProposedContract before, String changes) throws RefusedException {
         return EDITS.matcher(changes).find()
-                ? before.withEdit(ContractChanges.named(Edit.parse(changes), before.contract()))
+                ? before.withEdit(CleanNames.named(Edit.parse(changes), before.contract()))
                 : matched(before, changes);
     }
 

@@ -21,30 +21,28 @@ import java.io.IOException;
 public final class ListRejects implements Handler {
     private final JobContracts contracts;
     private final Hdfs hdfs;
-    private final KnownFiles files;
 
     public ListRejects(JobContracts contracts, Hdfs hdfs) {
         this.contracts = contracts;
         this.hdfs = hdfs;
-        this.files = new KnownFiles(hdfs);
     }
 
     @Override
     public Answer carryOut(Order order) throws IOException, RefusedException {
         String dataset = order.dataset(contracts);
         String fileId = order.required(Argument.FILE_ID);
-        LedgerEntry entry = files.correctable(dataset, fileId, order.find(Argument.GENERATION))
-                .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
         if (order.isOn(Argument.WORKBOOK)) {
+            LedgerEntry entry = new KnownFiles(hdfs)
+                    .correctable(dataset, fileId, order.find(Argument.GENERATION))
+                    .orElseThrow(() -> new RefusedException(Message.of("command.not-sealed")));
             String language = order.find(Argument.LANGUAGE).orElse("en");
             return Answer.done(WorkbookRequest.write(hdfs, entry, language, Layout.rejectsWorkbook(dataset, fileId))
                     .summary());
         }
-        RejectedRows rows = RejectsRequest.of(order.arguments())
-                .read(hdfs, entry, contracts.of(dataset).orElseThrow());
+        RejectedRows rows = RejectsRequest.of(order.arguments()).carryOut(hdfs);
         hdfs.write(Layout.rejects(dataset, fileId), Json.bytes(rows));
         return Answer.done(Message.of("command.rejects")
                 .with("rows", rows.all())
-                .with("file", entry.file().name()));
+                .with("file", rows.file().name()));
     }
 }

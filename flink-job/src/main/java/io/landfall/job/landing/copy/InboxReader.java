@@ -2,9 +2,9 @@ package io.landfall.job.landing.copy;
 
 import io.landfall.contract.internal.cloud.CloudFolder;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.FileNameCodec;
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.job.arrival.FileNameCodec;
 import io.landfall.job.config.JobContracts;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.landfall.job.ledger;
+package io.landfall.engine.history.rows;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Change;
@@ -13,14 +13,15 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Decide;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.Step;
-import io.landfall.engine.history.rows.StoredVersionRows;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,22 +30,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What decides about a dataset under one contract. */
-record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForms forms) {
-    static Comparing under(DatasetContract contract, Hdfs hdfs, DatasetState state) {
+public record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
+    private static final Logger LOG = LoggerFactory.getLogger(Comparing.class);
+
+    public static Comparing under(DatasetContract contract, Hdfs hdfs, DatasetState state) {
         Rules rules = new Rules(contract);
         StoredVersionRows rows = new StoredVersionRows(hdfs, rules);
         rows.know(state.versions());
-        return new Comparing(rules, rows, new Decide(rules, rows), new CheckedForms(hdfs, contract, rows));
+        return new Comparing(rules, rows, new Decide(rules, rows));
     }
 
-    DatasetContract contract() {
+    public DatasetContract contract() {
         return rules.contract();
     }
 
     /** For steps that were made from this very state, and are therefore possible. */
-    Change change(DatasetState state, Change.Cause cause, List<? extends Step> steps) throws IOException {
+    public Change change(DatasetState state, Change.Cause cause, List<? extends Step> steps) throws IOException {
         try {
             return decide.change(state, cause, steps);
         } catch (ImpossibleStepException e) {
@@ -54,13 +59,13 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForm
     }
 
     /** A change that only gives doubts to accepted versions that have none. Of two that conflict, the later one gets it. */
-    Change newDoubts(DatasetState state) throws IOException {
+    public Change newDoubts(DatasetState state) throws IOException {
         Map<String, Version> calm = new LinkedHashMap<>();
         state.counting().stream()
                 .filter(version -> version.decision().doubt().isEmpty())
                 .sorted(rules.order().reversed())
                 .forEach(version -> calm.put(version.id(), version));
-        Change.Cause cause = Committed.cause(Change.Kind.REVIEW, Instant.now());
+        Change.Cause cause = review();
         Change found = change(
                 state,
                 cause,
@@ -76,7 +81,7 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForm
                 found.number(), cause, found.contract(), List.of(), doubted, before, List.of(), List.of(), Effect.NONE);
     }
 
-    Version.Facts facts(LedgerEntry entry) throws IOException {
+    public Version.Facts facts(LedgerEntry entry) throws IOException {
         Version.Stored stored = Version.Stored.of(entry);
         Optional<Span> span = rows.span(stored);
         return new Version.Facts(
@@ -88,13 +93,19 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForm
                 rows.seconds(stored));
     }
 
-    String sender(LedgerEntry entry) {
+    public String sender(LedgerEntry entry) {
         return entry.sender().map(contract().senders()::idOf).orElse("");
     }
 
-    /** Whether versions relate to each other under another contract as they do under this one. */
-    boolean isAlike(DatasetContract other) {
-        return relevant(contract()).equals(relevant(other));
+    /** The steps that bring a state under this contract; none if its versions relate to each other in the same way under its own. */
+    public List<Step> stepsFrom(Optional<DatasetContract> own, Hdfs hdfs, DatasetState state) throws IOException {
+        boolean isAlike = own.isPresent() && relevant(contract()).equals(relevant(own.get()));
+        return isAlike ? List.of() : List.of(recompare(hdfs, state));
+    }
+
+    /** The cause of a change that no one has asked for. */
+    public static Change.Cause review() {
+        return new Change.Cause(Change.Kind.REVIEW, "", Instant.now(), "", Message.NONE, 0);
     }
 
     private static List<Object> relevant(DatasetContract contract) {
@@ -116,7 +127,7 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForm
     }
 
     /** The step that brings a state under this contract. A version whose entry or rows can't be read keeps its facts. */
-    Step recompare(Hdfs hdfs, DatasetState state) throws IOException {
+    public Step recompare(Hdfs hdfs, DatasetState state) throws IOException {
         Map<String, Map<String, Version>> byUnit = state.versions().stream()
                 .filter(version -> version.status() != Decision.Status.ERASED)
                 .collect(Collectors.groupingBy(
@@ -125,7 +136,7 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForm
         Map<String, Version.Facts> changed = new HashMap<>();
         for (Map.Entry<String, Map<String, Version>> unit : byUnit.entrySet()) {
             for (LedgerEntry entry :
-                    Entries.unlessDamaged(hdfs, new UnitRef(contract().dataset(), unit.getKey()))) {
+                    readableEntries(hdfs, new UnitRef(contract().dataset(), unit.getKey()))) {
                 Version version = unit.getValue().get(entry.file().key());
                 if (version != null) {
                     Version.Facts facts = factsUnlessLost(entry, version);
@@ -146,6 +157,16 @@ record Comparing(Rules rules, StoredVersionRows rows, Decide decide, CheckedForm
             return rows.isDamaged(version) ? version.facts() : facts;
         } finally {
             rows.takeAsLost(any -> false);
+        }
+    }
+
+    /** The entries of a unit; none if its ledger file is missing or damaged, which must not stop other files. */
+    public static List<LedgerEntry> readableEntries(Hdfs hdfs, UnitRef unit) throws IOException {
+        try {
+            return hdfs.ledger().entries(unit).orElse(List.of());
+        } catch (UncheckedIOException e) {
+            LOG.error("{}", e.getMessage());
+            return List.of();
         }
     }
 }

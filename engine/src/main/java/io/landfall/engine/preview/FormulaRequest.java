@@ -1,22 +1,20 @@
-package io.landfall.job.control.contracts;
+package io.landfall.engine.preview;
 
-import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.formula.FormulaPreview;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.refusal.RefusedException;
-import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.store.ContractStore;
 import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.draft.CleanNames;
 import io.landfall.engine.draft.ContractDraft;
+import io.landfall.engine.hdfs.FileNameCodec;
 import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.inspection.LocalCompanions;
 import io.landfall.engine.inspection.LocalInspection;
 import io.landfall.engine.layout.decision.Decisions;
@@ -25,82 +23,73 @@ import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.trial.FormulaTrial;
 import io.landfall.engine.trial.LocalFile;
+import io.landfall.engine.worker.NoAnswerException;
+import io.landfall.engine.worker.WorkerRequest;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.job.arrival.FileNameCodec;
-import io.landfall.job.control.order.Answer;
-import io.landfall.job.control.order.Order;
-import io.landfall.job.ledger.Commits;
-import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** {@code try} with {@code preview}: writes what a column, rule or limit gives for the last file, where the web page reads it. */
-final class PreviewFormula {
+/**
+ * What a column, rule or limit gives for the last file, after some edits.
+ *
+ * @param asked its name in the edits
+ * @param proposed the dataset's proposal, whose file waits in the inbox
+ */
+public record FormulaRequest(
+        String dataset, String changes, String asked, Optional<ProposedContract> proposed, Path inbox)
+        implements WorkerRequest<FormulaPreview> {
     private static final Duration TIME = Duration.ofSeconds(30);
     private static final int CANDIDATES = 20;
 
-    private final Hdfs hdfs;
-    private final PinnedContracts contracts;
-    private final Path inbox;
-    private final Clock clock;
+    /** They keep rows for the next request. Their waiting processes end by themselves. */
+    private static final Map<Hdfs, FormulaTrial> TRIALS = new ConcurrentHashMap<>();
 
-    /** Its waiting process ends by itself. */
-    private final FormulaTrial trial;
-
-    PreviewFormula(Hdfs hdfs, String inbox, Clock clock) {
-        this.hdfs = hdfs;
-        this.contracts = new PinnedContracts(hdfs);
-        this.inbox = Path.of(inbox);
-        this.clock = clock;
-        this.trial = new FormulaTrial(hdfs, TIME);
-    }
-
-    Answer carryOut(Order order, byte[] document, Optional<ProposedContract> proposed)
-            throws IOException, RefusedException {
+    @Override
+    public FormulaPreview carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
+        byte[] document = proposed.isPresent() ? proposed.get().document() : new StoredFiles(hdfs).document(dataset);
         ContractEditor editor = new ContractEditor(document);
-        List<Edit> given = order.find(Argument.CHANGES).map(Edit::parse).orElse(List.of());
-        List<Edit> named = ContractChanges.named(given, editor.contract());
+        List<Edit> given = Edit.parse(changes);
+        List<Edit> named = CleanNames.named(given, editor.contract());
         Edits.apply(named, editor);
-        String asked = order.required(Argument.PREVIEW);
         int edit = given.stream().map(Edit::column).toList().indexOf(asked);
         String subject = edit < 0 ? asked : named.get(edit).column();
+        FormulaTrial trial = TRIALS.computeIfAbsent(hdfs, any -> new FormulaTrial(hdfs, TIME));
         try {
-            FormulaPreview preview = proposed.isPresent()
-                    ? ofWaiting(editor.contract(), subject, proposed.get().source())
-                    : ofStored(editor.contract(), subject);
-            hdfs.write(FormulaPreview.path(order.id()), Json.bytes(preview));
-            return Answer.done(
-                    preview.mistake().map(FormulaPreview.Mistake::message).orElse(Message.of("sql.no-mistakes")));
+            return proposed.isPresent()
+                    ? ofWaiting(hdfs, trial, editor.contract(), subject)
+                    : ofStored(hdfs, trial, editor.contract(), subject);
         } catch (UnreadableFileException e) {
-            throw new RefusedException(Message.of("formula.unreadable").with("reason", e.coded()));
+            throw new NoAnswerException(Message.of("formula.unreadable").with("reason", e.coded()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the job is stopping");
+            throw new InterruptedIOException("the process is stopping");
         }
     }
 
-    private FormulaPreview ofStored(DatasetContract contract, String subject) throws IOException, InterruptedException {
-        List<FileRef> newest = Commits.of(hdfs)
-                .read(
-                        contract.dataset(),
-                        state -> state.counting().stream()
-                                .sorted(Comparator.comparing(Version::modified)
-                                        .thenComparing(Version::name)
-                                        .reversed())
-                                .limit(CANDIDATES)
-                                .map(version -> version.stored().file())
-                                .toList());
+    private FormulaPreview ofStored(Hdfs hdfs, FormulaTrial trial, DatasetContract contract, String subject)
+            throws IOException, InterruptedException {
+        StoredFiles files = new StoredFiles(hdfs);
+        List<FileRef> newest = files.read(
+                contract.dataset(),
+                state -> state.counting().stream()
+                        .sorted(Comparator.comparing(Version::modified)
+                                .thenComparing(Version::name)
+                                .reversed())
+                        .limit(CANDIDATES)
+                        .map(version -> version.stored().file())
+                        .toList());
         for (FileRef stored : newest) {
-            LedgerEntry entry = new KnownFiles(hdfs).entry(stored);
+            LedgerEntry entry = files.entry(stored);
             if (entry.raw().isPresent() && entry.bytes() <= FormulaTrial.MAX_BYTES) {
                 SourceFile file = new SourceFile(
                         stored.name(),
@@ -108,33 +97,28 @@ final class PreviewFormula {
                         entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()),
                         entry.parameters(),
                         hdfs.root());
-                return trial.of(contract, subject, stored.key(), file, () -> landed(contract, file, entry));
+                return trial.of(contract, subject, stored.key(), file, () -> landed(hdfs, contract, file, entry));
             }
         }
         return trial.withoutRows(contract, subject);
     }
 
-    private LandedFile landed(DatasetContract contract, SourceFile file, LedgerEntry entry) throws IOException {
-        LandedFile landed = keepsLayout(contract, entry)
+    private LandedFile landed(Hdfs hdfs, DatasetContract contract, SourceFile file, LedgerEntry entry)
+            throws IOException {
+        Optional<DatasetContract> before = new ContractStore(hdfs).readable(dataset, entry.contractSha256());
+        LandedFile landed = before.isPresent() && FormulaTrial.keepsLayouts(before.get(), contract)
                 ? LocalInspection.again(
                         contract, file.name(), file.original(), file.arrivedAt(), file.parameters(), entry.layout())
                 : file.landed(contract, inspect(contract, file, entry.allAnswers()));
         return landed.withSender(entry.sender());
     }
 
-    private boolean keepsLayout(DatasetContract contract, LedgerEntry entry) throws IOException {
-        try {
-            return FormulaTrial.keepsLayouts(contracts.of(contract.dataset(), entry.contractSha256()), contract);
-        } catch (InvalidContractException e) { // of a later release that was rolled back
-            return false;
-        }
-    }
-
-    private FormulaPreview ofWaiting(DatasetContract contract, String subject, String source)
-            throws InterruptedException, RefusedException {
+    private FormulaPreview ofWaiting(Hdfs hdfs, FormulaTrial trial, DatasetContract contract, String subject)
+            throws InterruptedException, NoAnswerException {
+        String source = proposed.orElseThrow().source();
         Path path = FileNameCodec.path(inbox, source);
         SourceFile file = new SourceFile(
-                source.substring(source.indexOf('/') + 1), new LocalFile(path), clock.instant(), Map.of(), hdfs.root());
+                source.substring(source.indexOf('/') + 1), new LocalFile(path), Instant.now(), Map.of(), hdfs.root());
         try {
             if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) || Files.size(path) > FormulaTrial.MAX_BYTES) {
                 return trial.withoutRows(contract, subject);
@@ -152,8 +136,8 @@ final class PreviewFormula {
                                 .landed(contract, found);
                     });
         } catch (IOException e) { // of the file in the inbox, which may be gone
-            throw new RefusedException(
-                    Message.of("formula.unreadable").with("reason", Order.shortened(String.valueOf(e.getMessage()))));
+            throw new NoAnswerException(Message.of("formula.unreadable")
+                    .with("reason", Message.text(String.valueOf(e.getMessage())).shortened()));
         }
     }
 

@@ -1,4 +1,4 @@
-package io.landfall.job.control.contracts;
+package io.landfall.engine.preview;
 
 import io.landfall.contract.answer.Choices;
 import io.landfall.contract.dataset.DatasetContract;
@@ -17,8 +17,6 @@ import io.landfall.engine.history.KnownFile;
 import io.landfall.engine.inspection.FirstHeader;
 import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.header.HeaderPeriods;
-import io.landfall.job.ledger.Commits;
-import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -39,7 +37,7 @@ final class CollectHeaders {
     private static final int MAX_FILES = 30;
 
     private final Hdfs hdfs;
-    private final KnownFiles known;
+    private final StoredFiles known;
     private final DatasetContract contract;
 
     /** A header that was read, and the files that it stands for. */
@@ -51,14 +49,14 @@ final class CollectHeaders {
 
     CollectHeaders(Hdfs hdfs, DatasetContract contract) {
         this.hdfs = hdfs;
-        this.known = new KnownFiles(hdfs);
+        this.known = new StoredFiles(hdfs);
         this.contract = contract;
     }
 
     /** Writes the timeline, unless the kept one is of the same state. */
     HeaderTimeline write() throws IOException {
         String path = HeaderTimeline.path(contract.dataset());
-        String basis = Commits.of(hdfs).read(contract.dataset(), DatasetState::number) + " " + contract.sha256();
+        String basis = known.read(contract.dataset(), DatasetState::number) + " " + contract.sha256();
         Optional<HeaderTimeline> kept = hdfs.read(path)
                 .map(json -> Json.read(json, HeaderTimeline.class))
                 .filter(timeline -> timeline.basis().equals(basis));
@@ -100,7 +98,7 @@ final class CollectHeaders {
     }
 
     private List<Seen> stored() throws IOException {
-        List<Version> versions = Commits.of(hdfs).read(contract.dataset(), DatasetState::counting).stream()
+        List<Version> versions = known.read(contract.dataset(), DatasetState::counting).stream()
                 .sorted(Comparator.comparing(CollectHeaders::dateOf))
                 .toList();
         int count = Math.min(MAX_FILES, versions.size());

@@ -1,11 +1,9 @@
-package io.landfall.job.control.contracts;
+package io.landfall.engine.preview;
 
-import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.HeaderTimeline;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -20,12 +18,8 @@ import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.storage.ReadSample;
-import io.landfall.job.config.JobContracts;
-import io.landfall.job.control.order.Answer;
-import io.landfall.job.control.order.Handler;
-import io.landfall.job.control.order.Order;
-import io.landfall.job.ledger.Commits;
-import io.landfall.job.ledger.KnownFiles;
+import io.landfall.engine.worker.NoAnswerException;
+import io.landfall.engine.worker.WorkerRequest;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -34,27 +28,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** {@code match}: writes how the columns of a proposal fit those of a dataset, where the web page reads it. Without a proposal, it writes the headers of the dataset's own files against time. */
-public final class MatchColumns implements Handler {
-    private final JobContracts contracts;
-    private final Hdfs hdfs;
-
-    /** Takes its parts. */
-    public MatchColumns(JobContracts contracts, Hdfs hdfs) {
-        this.contracts = contracts;
-        this.hdfs = hdfs;
-    }
-
+/** Writes how the columns of a proposal fit those of a dataset, where the web page reads it. Without a proposal, it writes the headers of the dataset's own files against time. */
+public record MatchRequest(String dataset, Optional<ProposedContract> other) implements WorkerRequest<Message> {
     @Override
-    public Answer carryOut(Order order) throws IOException, RefusedException {
-        PinnedContracts pinned = new PinnedContracts(hdfs);
-        DatasetContract target = pinned.of(order.required(Argument.DATASET), order.latestContract(contracts));
-        if (order.find(Argument.PROPOSAL).isEmpty()) {
+    public Message carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
+        StoredFiles files = new StoredFiles(hdfs);
+        DatasetContract target = files.contract(dataset);
+        if (other.isEmpty()) {
             HeaderTimeline timeline = new CollectHeaders(hdfs, target).write();
-            return Answer.done(Message.of("edit.headers")
-                    .with("headers", timeline.spellings().size()));
+            return Message.of("edit.headers")
+                    .with("headers", timeline.spellings().size());
         }
-        ProposedContract proposal = new ProposedContracts(hdfs).required(order.required(Argument.PROPOSAL));
+        ProposedContract proposal = other.get();
         DatasetContract proposed = proposal.contract();
         int[] columnOfField = new ColumnNames(target)
                 .match(proposed.columns().stream().map(Column::source).toList());
@@ -64,25 +49,23 @@ public final class MatchColumns implements Handler {
                 .collect(Collectors.toMap(
                         field -> proposed.columns().get(field).name(),
                         field -> target.columns().get(columnOfField[field]).name()));
-        Optional<FileRef> newest = Commits.of(hdfs)
-                .read(
-                        target.dataset(),
-                        state -> state.counting().stream()
-                                .map(Version::stored)
-                                .filter(stored -> stored.rows() > 0)
-                                .max(Comparator.comparing(Version.Stored::sealedAt))
-                                .map(Version.Stored::file));
+        Optional<FileRef> newest = files.read(
+                dataset,
+                state -> state.counting().stream()
+                        .map(Version::stored)
+                        .filter(stored -> stored.rows() > 0)
+                        .max(Comparator.comparing(Version.Stored::sealedAt))
+                        .map(Version.Stored::file));
         TableSample sample = new TableSample(List.of(), List.of(), 0);
         if (newest.isPresent()) {
-            LedgerEntry entry = new KnownFiles(hdfs).entry(newest.get());
-            sample = new ReadSample(hdfs).read(entry, pinned.of(target.dataset(), entry.contractSha256()));
+            LedgerEntry entry = files.entry(newest.get());
+            sample = new ReadSample(hdfs).read(entry, new PinnedContracts(hdfs).of(dataset, entry.contractSha256()));
             hdfs.write(Layout.sample(entry.file()), Json.bytes(sample));
         }
         hdfs.write(
-                Layout.matches(target.dataset(), target.sha256(), proposed.sha256()),
+                Layout.matches(dataset, target.sha256(), proposed.sha256()),
                 Json.bytes(new ColumnMatches(known, newest, likely(proposal, target, sample, known))));
-        return Answer.done(
-                Message.of("edit.matched").with("known", known.size()).with("columns", columnOfField.length));
+        return Message.of("edit.matched").with("known", known.size()).with("columns", columnOfField.length);
     }
 
     /** The likely renames among the columns that are not known. */

@@ -1,4 +1,4 @@
-package io.landfall.job.arrival;
+package io.landfall.engine.hdfs;
 
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -45,7 +45,7 @@ public final class FileNameCodec {
     }
 
     /** The last part of a path as text. */
-    static String text(Path path) {
+    public static String text(Path path) {
         String name = String.valueOf(path.getFileName());
         if (name.indexOf(ESCAPE) < 0) {
             return name;
