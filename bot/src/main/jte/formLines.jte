@@ -4,7 +4,7 @@
 @import java.util.Optional
 @param Texts texts
 @param OverviewTable table
-!{var periods = table.periods().stream().filter(table::hasRows).toList(); var senders = table.senders(); var columns = table.formColumns();}
+!{var periods = table.periods().stream().filter(table::hasRows).toList(); var senders = table.senders(); var columns = table.formColumns(); String chosen = table.column().orElseThrow();}
 @if(!columns.isEmpty())
   <section id="whole-form">
     <h2>${texts.get("overview.form.whole")}</h2>
@@ -33,7 +33,7 @@
   </section>
 @endif
 <section id="by-line">
-  <h2>${texts.get("overview.form.title")}: <bdi>${table.contract().titleOf(table.column().orElseThrow())}</bdi></h2>
+  <h2>${texts.get("overview.form.title")}: <bdi>${table.contract().titleOf(chosen)}</bdi></h2>
   @for(LocalDate period : periods)
     <details id="lines-${period.toString()}" open="${period.equals(periods.get(periods.size() - 1))}">
       <summary>${table.title(period, texts)}</summary>
@@ -48,8 +48,8 @@
             @for(String line : table.totals().summed().lines())
               <tr>
                 <th scope="row"><bdi>${line}</bdi></th>
-                <td class="number"><b>@template.grid.total(figure = table.line(line, Optional.empty(), period).map(texts::number).orElse("–"), rows = table.rowsOfLine(line, Optional.empty(), period))</b></td>
-                @for(String sender : senders)<td class="number">@template.grid.total(figure = table.line(line, Optional.of(sender), period).map(texts::number).orElse("–"), rows = table.rowsOfLine(line, Optional.of(sender), period))</td>@endfor
+                <td class="number"><b>@template.grid.total(figure = table.totals().line(line, chosen, Optional.empty(), period).map(texts::number).orElse("–"), rows = table.rowsOfLine(line, Optional.empty(), period))</b></td>
+                @for(String sender : senders)<td class="number">@template.grid.total(figure = table.totals().line(line, chosen, Optional.of(sender), period).map(texts::number).orElse("–"), rows = table.rowsOfLine(line, Optional.of(sender), period))</td>@endfor
               </tr>
             @endfor
           </tbody>

@@ -58,7 +58,7 @@
                 @endif
               </td>
             @endfor
-            <td class="number">@if(table.hasRows(sender))@template.figure(texts = texts, table = table, isInCell = true, sender = Optional.of(sender))@endif</td>
+            <td class="number">@if(table.totals().total(table.unit(), Optional.of(sender), Optional.empty()).rows() > 0)@template.figure(texts = texts, table = table, isInCell = true, sender = Optional.of(sender))@endif</td>
           </tr>
         @endfor
       </tbody>

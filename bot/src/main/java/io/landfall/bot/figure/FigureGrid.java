@@ -114,9 +114,8 @@ public record FigureGrid(List<String> headers, List<Row> rows, List<Message> rem
 
     private static List<FigureTable.Line> newest(List<FigureTable.Line> months) {
         return months.stream()
-                .sorted(Comparator.comparing(line -> line.keys().get(0), Comparator.reverseOrder()))
-                .limit(MAX_MONTHS)
                 .sorted(Comparator.comparing(line -> line.keys().get(0)))
+                .skip(Math.max(0, months.size() - MAX_MONTHS))
                 .toList();
     }
 

@@ -19,7 +19,6 @@ import io.landfall.bot.web.Visitors;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Dataset;
-import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
@@ -146,20 +145,14 @@ public final class HomePage implements WebFeature {
 
     private Card card(String dataset, int count, boolean isPaused) {
         Optional<DatasetContract> contract = datasets.contract(dataset);
-        Optional<String> column = contract.flatMap(known -> TotalRules.of(known).total());
-        Optional<KeptTotals.Known> totals =
-                contract.flatMap(known -> overviews.totals(known, column, count > 0 && !Datasets.hasRuns(known)));
+        Optional<KeptTotals.Known> totals = contract.flatMap(
+                known -> overviews.totals(known, any -> Optional.empty(), count > 0 && !Datasets.hasRuns(known)));
         return database.inTurn(transaction -> new Card(
                 needs.of(
                         transaction,
                         dataset,
-                        totals.flatMap(known -> overviews.table(
-                                transaction,
-                                contract.orElseThrow(),
-                                known,
-                                column,
-                                Optional.empty(),
-                                Optional.empty()))),
+                        totals.flatMap(known ->
+                                overviews.table(transaction, contract.orElseThrow(), known, any -> Optional.empty()))),
                 totals,
                 contract.filter(Datasets::hasRuns).isPresent(),
                 isPaused,

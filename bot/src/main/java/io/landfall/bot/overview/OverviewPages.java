@@ -19,6 +19,7 @@ import io.landfall.contract.internal.total.TotalRules;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The overview of a dataset: its totals or runs, and its open decisions. */
 public final class OverviewPages implements WebFeature {
@@ -50,12 +51,8 @@ public final class OverviewPages implements WebFeature {
 
     /** Answers with the page; {@code showsRuns} puts the runs in place of the totals. */
     public void show(Context context, DatasetContract contract, boolean showsRuns) {
-        Optional<String> column = column(context, contract);
-        Optional<Integer> skipped = Optional.ofNullable(context.queryParam("from"))
-                .filter(number -> number.matches("\\d{1,8}"))
-                .map(Integer::valueOf);
-        Optional<String> unit = Optional.ofNullable(context.queryParam("unit"));
-        Optional<KeptTotals.Known> known = totals(contract, column, !showsRuns);
+        Function<String, Optional<String>> asked = name -> Optional.ofNullable(context.queryParam(name));
+        Optional<KeptTotals.Known> known = totals(contract, asked, !showsRuns);
         Map<String, Object> values = database.inTransaction(transaction -> Map.of(
                 "contract",
                 contract,
@@ -69,7 +66,7 @@ public final class OverviewPages implements WebFeature {
                 needs.of(
                         transaction,
                         contract.dataset(),
-                        known.flatMap(sums -> table(transaction, contract, sums, column, unit, skipped)))));
+                        known.flatMap(sums -> table(transaction, contract, sums, asked)))));
         Pages.show(context, "dataset/overview", values);
     }
 
@@ -78,9 +75,10 @@ public final class OverviewPages implements WebFeature {
     }
 
     /** Totals that are not shown are only added up if they must say who has delivered. */
-    Optional<KeptTotals.Known> totals(DatasetContract contract, Optional<String> column, boolean areShown) {
+    Optional<KeptTotals.Known> totals(
+            DatasetContract contract, Function<String, Optional<String>> asked, boolean areShown) {
         return areShown || !contract.senders().expected().isEmpty()
-                ? Optional.of(totals.of(contract, column))
+                ? Optional.of(totals.of(contract, column(asked, contract)))
                 : Optional.empty();
     }
 
@@ -88,27 +86,27 @@ public final class OverviewPages implements WebFeature {
             Transaction transaction,
             DatasetContract contract,
             KeptTotals.Known known,
-            Optional<String> column,
-            Optional<String> unit,
-            Optional<Integer> skipped) {
+            Function<String, Optional<String>> asked) {
         return known.totals()
                 .map(sums -> new OverviewTable(
                         contract,
                         sums,
                         DeliveryGrid.of(transaction, contract, sums, clock.instant()),
                         known.remarks().orElseThrow(),
-                        column,
-                        sums.summed().unit(unit),
-                        skipped));
+                        column(asked, contract),
+                        sums.summed().unit(asked.apply("unit")),
+                        asked.apply("from")
+                                .filter(number -> number.matches("\\d{1,8}"))
+                                .map(Integer::valueOf)));
     }
 
-    private static Optional<String> column(Context context, DatasetContract contract) {
-        String asked = context.queryParam("total");
-        return asked == null
+    private static Optional<String> column(Function<String, Optional<String>> asked, DatasetContract contract) {
+        Optional<String> name = asked.apply("total");
+        return name.isEmpty()
                 ? TotalRules.of(contract).total()
                 : OverviewColumns.numbers(contract.columns()).stream()
                         .map(Column::name)
-                        .filter(asked::equals)
+                        .filter(name.get()::equals)
                         .findFirst();
     }
 }

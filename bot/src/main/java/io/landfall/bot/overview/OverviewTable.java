@@ -109,12 +109,7 @@ public record OverviewTable(
         return skipped() > 0 ? Optional.of(address(Math.max(0, skipped() - MAX_PERIODS))) : Optional.empty();
     }
 
-    /** One line of a form in a period, for a sender or all; empty if it has no value there. */
-    public Optional<BigDecimal> line(String line, Optional<String> sender, LocalDate period) {
-        return totals.line(line, column.orElseThrow(), sender, period);
-    }
-
-    /** The rows behind such a line; a ratio is no total of its own rows. */
+    /** The rows behind a line of a form; a ratio is no total of its own rows. */
     public Optional<RowSelection> rowsOfLine(String line, Optional<String> sender, LocalDate period) {
         return rows(line, sender, Optional.of(period))
                 .filter(any -> !totals.formulas().calculates(line, column.orElseThrow()));
@@ -163,11 +158,6 @@ public record OverviewTable(
         return contract.columns().stream()
                 .filter(one -> names.contains(one.name()))
                 .toList();
-    }
-
-    /** Whether a sender has rows in any period. */
-    public boolean hasRows(String sender) {
-        return totals.cells().keySet().stream().anyMatch(key -> key.sender().equals(sender));
     }
 
     /** Whether any sender has rows in a period. */
