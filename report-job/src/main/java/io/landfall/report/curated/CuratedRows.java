@@ -91,6 +91,22 @@ public final class CuratedRows {
                 .orElseGet(() -> spark.createDataFrame(new ArrayList<>(), schema));
     }
 
+    /**
+     * The rows of the entries, with all columns that their parts have.
+     *
+     * @param root HDFS root; the paths of parts are relative to it
+     * @param entries entries of one dataset
+     */
+    public static Dataset<Row> read(SparkSession spark, Path root, List<LedgerEntry> entries) {
+        return read(
+                        spark.sparkContext().hadoopConfiguration(),
+                        root,
+                        spark.read().option("mergeSchema", "true"),
+                        entries,
+                        Part.Kind.CURATED)
+                .orElseGet(spark::emptyDataFrame);
+    }
+
     private static Optional<Dataset<Row>> read(
             Configuration configuration, Path root, DataFrameReader reader, List<LedgerEntry> entries, Part.Kind kind) {
 

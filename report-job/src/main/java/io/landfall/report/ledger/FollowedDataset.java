@@ -77,6 +77,12 @@ public final class FollowedDataset {
         }
     }
 
+    /** Whether anything has changed since it was read last. */
+    public boolean hasNews() throws IOException {
+        History.News news = locked(History::refresh);
+        return news.anew() || !news.changes().isEmpty();
+    }
+
     /** All files. */
     public DatasetFiles all(DatasetContract contract) throws IOException {
         // Before the history, so that a run which is sealed meanwhile is in one of them.
