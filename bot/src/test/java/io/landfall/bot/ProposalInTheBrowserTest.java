@@ -226,7 +226,7 @@ final class ProposalInTheBrowserTest {
                 .executeScript(
                         "arguments[0].value = arguments[1]",
                         browser.await("#sender-list"),
-                        "1. Омск\nТомск\tДоп. офис\n\nомск\nТок 1,\nТок 12\n07\nСПК «Луч» [юг]");
+                        "1. Омск\n2\tТомск\tДоп. офис\n\nомск\nТок 1,\nТок 12\n07\nСПК «Луч» [юг]");
         browser.await("#sender-list").sendKeys("\n");
         click("#save");
         ContractEditor edited = applied(answer("edit"));

@@ -94,6 +94,7 @@ class RevisionsTest {
         document(report(3, 0, PeriodCommands.PREFIX));
 
         history.accept("late.csv", 1, "South", "2026-03-20T08:00", "'Jam', 300, 1");
+        document(report(2, 0)); // a person asks in between
         assertThat(DocumentTexts.docx(document(report(5, 0, PeriodCommands.PREFIX))))
                 .startsWith("Quantity 321")
                 .anyMatch(text -> text.startsWith("Revision 2. Since revision 1"));

@@ -45,10 +45,11 @@
     return { name, files: word.length > 1 && /\p{L}/u.test(word) ? [...new Set([word, latin])].map(wordGlob) : undefined };
   }
 
-  /** The names in a list: its lines, the first column of a pasted table, or the items of its only line. */
+  /** The names in a list: its lines, the first words in each row of a pasted table, or the items of its only line. */
   function listedNames(list) {
     const lines = split(list.normalize(), "\n");
-    const items = lines.length === 1 ? split(lines[0], /[,;\t]/) : lines.map((line) => line.split("\t")[0]);
+    const nameIn = (line) => line.split("\t").find((cell) => /\p{L}/u.test(cell)) ?? line.split("\t")[0];
+    const items = lines.length === 1 ? split(lines[0], /[,;\t]/) : lines.map(nameIn);
     return items.map((item) => item.replace(/^(\d+[.)]|[-–•])\s+|[,;\s]+$/g, "")).filter(Boolean);
   }
 

@@ -72,7 +72,8 @@ final class PeriodRevisions {
 
     /** The one before the requested one. An automatic report follows the automatic one, which its readers have got. */
     Optional<Movements.Since> before(long change) throws IOException {
-        return listed().filter(known -> known.number() < revision && known.change() <= change)
+        int own = isOnChange ? next(change) : revision;
+        return listed().filter(known -> known.number() < own && known.change() <= change)
                 .filter(known -> known.isClosed() == isClosed)
                 .max(Comparator.comparingInt(Listed::number)
                         .thenComparing(known -> isAutomatic && known.isAutomatic())

@@ -24,6 +24,15 @@ final class WaitingRecords {
             return event.filter(own -> own.data() instanceof EventData.Command).map(StageEvent::id);
         }
 
+        /** Whether it reports on the period of an earlier {@code onChange} command. */
+        private boolean covers(Waiting earlier) {
+            Optional<String> period = PeriodCommands.openPeriod(earlier.command());
+            return period.isPresent()
+                    && !command().equals(earlier.command())
+                    && (period.equals(PeriodCommands.openPeriod(command()))
+                            || command().orElse("").startsWith(period.get() + "-" + PeriodCommands.CLOSED));
+        }
+
         private boolean isOfPerson() {
             return command().filter(id -> !id.startsWith(ReportReady.AUTOMATIC)).isPresent();
         }
@@ -57,19 +66,22 @@ final class WaitingRecords {
                 .or(() -> records.stream().filter(Waiting::isOfPerson).findFirst())
                 .or(() -> records.stream()
                         .filter(record -> PeriodCommands.isOfClosedPeriod(record.command()))
-                        .findFirst())
+                        .findFirst()
+                        .map(this::firstCoveredBy))
                 .orElse(records.get(0));
+    }
+
+    /** An earlier report of its period must give way now, or it would follow the closing report. */
+    private Waiting firstCoveredBy(Waiting closing) {
+        return records.subList(0, records.indexOf(closing)).stream()
+                .filter(closing::covers)
+                .findFirst()
+                .orElse(closing);
     }
 
     /** The event of a record, or only its result if it gives way. The newer record is not committed yet, so a restart finds it. */
     Optional<StageEvent> toServe(Waiting record) {
-        Optional<String> period = PeriodCommands.openPeriod(record.command());
-        boolean givesWay = period.isPresent()
-                && records.stream()
-                        .skip(records.indexOf(record))
-                        .map(Waiting::command)
-                        .anyMatch(later -> !later.equals(record.command())
-                                && PeriodCommands.openPeriod(later).equals(period));
+        boolean givesWay = records.stream().skip(records.indexOf(record)).anyMatch(later -> later.covers(record));
         return record.event().map(event -> givesWay ? ReportEvents.covered(event.id(), event.time()) : event);
     }
 

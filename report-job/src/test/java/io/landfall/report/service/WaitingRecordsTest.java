@@ -21,8 +21,8 @@ class WaitingRecordsTest {
 
     @Test
     void peopleGoFirstThenClosingsAndOnlyTheNewestReportOfAnOpenPeriodIsMade() {
-        assertThat(served(MARCH + 1, APRIL + 1, MARCH + 2, CLOSED + 1, CLOSED + 2, "web-1"))
-                .containsExactly("web-1", CLOSED + 1, CLOSED + 2, MARCH + "1-result", APRIL + 1, MARCH + 2);
+        assertThat(served(APRIL + 1, MARCH + 1, APRIL + 2, CLOSED + 1, CLOSED + 2, "web-1"))
+                .containsExactly("web-1", MARCH + "1-result", CLOSED + 1, CLOSED + 2, APRIL + "1-result", APRIL + 2);
     }
 
     @Test

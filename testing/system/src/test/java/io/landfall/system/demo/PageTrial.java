@@ -54,7 +54,7 @@ final class PageTrial {
         browser.await("html[lang=" + language + "]");
         browser.driver().findElement(By.id("chosen")).sendKeys(file.toString());
 
-        browser.await("#needs .proposed a", name).click();
+        browser.driver().get(browser.awaitLink("#needs .proposed", name, "a"));
         browser.await("main a.main").click();
         browser.await(".sample td", name + " 1");
         browser.await("#forecast .all", "57"); // it comes later, and moves the button
