@@ -8,28 +8,18 @@
 <h2 id="rows">${texts.get("rejects.each")}</h2>
 <p>@if(view.overview().matching() > lines.size() && !lines.isEmpty())${texts.get("rejects.shown", skip + 1, skip + lines.size(), view.overview().matching())}@endif
   @if(!view.overview().filter().equals(Filter.ALL) || lines.isEmpty())<a href="${view.path()}#rows">${texts.get("rejects.show-all")}</a>@endif</p>
-<form id="cells" data-send="${view.correct()}">
+<form id="cells" data-cells data-send="${view.correct()}">
   @for(RejectsView.Line line : lines)
-    <div class="reject" role="group" aria-labelledby="line-${line.row().row()}" data-key="${line.row().row()}:${line.row().texts().hashCode()}" data-row="${line.row().row()}" data-line="${line.place().line()}">
-      <p><span><b id="line-${line.row().row()}">${texts.get("rejects.line", texts.said(line.place().inWords()))}</b> <bdi>${texts.said(line.reason())}</bdi></span>
-        <button type="button" class="danger" data-post="${view.drop(line)}" data-ask="${texts.get("rejects.drop.why", 1)}">${texts.get("rejects.drop")}</button></p>
-      <div class="cells">
-        @for(RejectsView.Cell cell : line.cells())
-          @template.cell(cell = cell)
-        @endfor
-      </div>
-      @if(!line.folded().isEmpty())
-        <details>
-          <summary>${texts.get("rejects.columns.more", line.folded().size())}</summary>
-          <div class="cells">
-            @for(RejectsView.Cell cell : line.folded())
-              @template.cell(cell = cell)
-            @endfor
-          </div>
-        </details>
-      @endif
-    </div>
+    @if(!view.isOneOfMany(line))@template.rejectLine(texts, view, line)@endif
   @endfor
+  @if(lines.stream().anyMatch(view::isOneOfMany))
+    <details id="alike">
+      <summary>${texts.get("rejects.alike")}</summary>
+      @for(RejectsView.Line line : lines)
+        @if(view.isOneOfMany(line))@template.rejectLine(texts, view, line)@endif
+      @endfor
+    </details>
+  @endif
   <p class="send"><button id="correct" class="main" disabled>${texts.get("rejects.send")}</button></p>
 </form>
 <p class="actions">

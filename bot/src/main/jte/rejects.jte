@@ -22,7 +22,7 @@
       @if(view.found().all() == 0)
         <p id="none" class="message">${texts.get("rejects.none")} <a href="/files">${texts.get("rejects.to-files")}</a></p>
       @else
-        <p>${texts.get("rejects.how", view.found().all())}</p>
+        <p>${texts.get("rejects.how", view.found().all())} <a href="/rejects/${view.found().file().dataset()}">${texts.get("rejects.all")}</a></p>
         @for(var cause : view.overview().causes())
           @template.rejectCause(texts = texts, view = view, cause = cause)
         @endfor

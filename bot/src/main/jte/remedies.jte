@@ -5,12 +5,13 @@
 @param FileView file
 @param boolean dismissed
 @param boolean onItsPage = false
+@param boolean correctsAllFiles = false
 <div class="remedies senders">
   @if(onItsPage || !dismissed)
     @for(Remedy remedy : Remedy.of(file))
       @if(!onItsPage || !remedy.isOnFilePage())
         @if(remedy.way() == Remedy.Way.LINK)
-          <a class="button" href="${remedy.address(file)}">${remedy.label(texts)}</a>
+          <a class="button" href="${correctsAllFiles && remedy == Remedy.CORRECT_ROWS ? "/rejects/" + file.file().dataset() : remedy.address(file)}">${remedy.label(texts)}</a>
         @elseif(remedy.way() == Remedy.Way.UPLOAD)
           <label class="button">${remedy.label(texts)}<input type="file" data-put="${remedy.address(file)}" data-sent="${texts.get("upload.sent")}"></label>
         @elseif(remedy == Remedy.WITHDRAW)

@@ -15,6 +15,7 @@
   @for(var hint : totals.hints())<p class="hint"><bdi>${texts.said(hint)}</bdi></p>@endfor
   @if(!totals.files().isEmpty())
     <p class="names">${texts.get("grid.by-cause")}
+      <a href="/rejects/${dataset}">${texts.get("rejects.all")}</a>
       @for(var file : totals.files())<a href="/rejects/${dataset}/${file.fileId()}"><bdi>${file.name()}</bdi> (${texts.number(file.rows())})</a>@endfor
     </p>
   @endif

@@ -26,7 +26,7 @@
     @endif
   </div>
   @if(decision.asked().isEmpty())
-    @template.remedies(texts = texts, file = file, dismissed = false)
+    @template.remedies(texts = texts, file = file, dismissed = false, correctsAllFiles = file.state() == ShownState.PARTLY)
   @elseif(decision.asked().get().isDoubt())
     @template.answers(texts = texts, asked = decision.asked().get())
   @else

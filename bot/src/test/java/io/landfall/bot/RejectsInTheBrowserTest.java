@@ -46,6 +46,7 @@ final class RejectsInTheBrowserTest {
     private static final String MARKUP = " <b>\"1&2\"+";
     private static final Replacement ZERO = new Replacement("day", ".О3.25", true, ".03.25");
     private static final FileRef FILE = TestEvents.file("orders.csv");
+    private static final FileRef OTHER = TestEvents.file("returns.csv");
 
     @TempDir
     private static Path profile;
@@ -125,7 +126,8 @@ final class RejectsInTheBrowserTest {
                 noNumber(MARKUP),
                 List.of(new Value(MARKUP, 1, new RowPlace("", 3)), new Value("пять", 1, new RowPlace("Март", 5))),
                 List.of())));
-        if (!isMended) {
+        FileRef file = request.fileId().equals(FILE.fileId()) ? FILE : OTHER;
+        if (!isMended && file.equals(FILE)) {
             Message noDay = Message.of("row.date")
                     .with("column", "День")
                     .with("value", "01.О3.25")
@@ -154,7 +156,7 @@ final class RejectsInTheBrowserTest {
                 List.of(new RejectOverview.Lasting(new Replacement("count", "пара", false, "2"), "Штук")));
         listings.incrementAndGet();
         return new RejectedRows(
-                FILE,
+                file,
                 List.of("id", "day", "count", "note"),
                 rows.stream().skip(skip).toList(),
                 rows.size(),
@@ -245,6 +247,57 @@ final class RejectsInTheBrowserTest {
         browser.driver().switchTo().alert().sendKeys("a test");
         browser.driver().switchTo().alert().accept();
         assertThat(next(Verb.DROP)).containsAllEntriesOf(Map.of("lines", "235", "row", "233", "reason", "a test"));
+    }
+
+    @Test
+    void foldsTheRowsThatOneReplacementCorrects() {
+        WebElement fold = browser.await("#alike summary");
+        assertThat(browser.all("#cells > .reject"))
+                .extracting(row -> row.getDomAttribute("data-line"))
+                .containsExactly("3", "5");
+        assertThat(browser.await("main").getSize().height).isLessThan(1500);
+        fold.click();
+        browser.await("#alike[open] [data-line='6'] [aria-invalid=true]");
+    }
+
+    @Test
+    void savesTheCellsOfAllFilesAtOnceAndKeepsThemAfterARefusal() throws Exception {
+        bot.take(TestEvents.wholeWay(OTHER));
+        bot.take(List.of(TestEvents.failed(TestEvents.file("broken.csv"), "a column is missing")));
+        browser.driver().executeScript("document.cookie = 'language=ru; path=/'");
+        browser.driver().get("http://127.0.0.1:" + server.port() + "/");
+        browser.click("#needs .partly a", "Исправить строки");
+        String cell = "#file-%s [data-line='5'] [aria-invalid=true]";
+        browser.await(cell.formatted(FILE.fileId())).sendKeys(Keys.chord(Keys.CONTROL, "a"), "5");
+        browser.await(cell.formatted(OTHER.fileId())).sendKeys(Keys.chord(Keys.CONTROL, "a"), "6");
+        browser.await(".proposal button", "Заменить в 230 строках");
+        assertThat(browser.all("#rejects > section")).hasSize(2);
+        assertThat(browser.all(".reject")).hasSize(4);
+        assertThat(PageFit.problems(browser, "rejects-all-ru")).isEmpty();
+
+        outcome = EventData.Outcome.REFUSED;
+        browser.await("#correct").click();
+        assertThat(next(Verb.CORRECT)).containsEntry("fileId", FILE.fileId());
+        browser.await("#notice.bad");
+        browser.await("#correct:enabled");
+        assertThat(sent).isEmpty();
+
+        outcome = EventData.Outcome.DONE;
+        browser.await(cell.formatted(OTHER.fileId())).sendKeys(Keys.ENTER);
+        String cells = "[{'line':5,'row':3,'column':'count','text':'%s'}]".replace('\'', '"');
+        assertThat(next(Verb.CORRECT))
+                .containsEntry("fileId", FILE.fileId())
+                .containsEntry("cells", cells.formatted("5"));
+        assertThat(next(Verb.CORRECT))
+                .containsEntry("fileId", OTHER.fileId())
+                .containsEntry("cells", cells.formatted("6"));
+        browser.await("#file-" + OTHER.fileId() + " [inert]");
+
+        isMended = true;
+        bot.take(TestEvents.wholeWay(new FileRef(FILE.dataset(), FILE.fileId(), 2, FILE.name())));
+        browser.await("#file-" + FILE.fileId() + " [data-etag]:not([inert], :has(.cause))");
+        bot.take(List.of(TestEvents.withdrawn(OTHER)));
+        browser.await("#rejects:not(:has(#file-" + OTHER.fileId() + "))");
     }
 
     @Test

@@ -6,6 +6,9 @@ import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.file.FileState;
+import io.landfall.bot.file.FileStates;
+import io.landfall.bot.file.FileView;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
@@ -24,6 +27,7 @@ import io.landfall.engine.preview.RejectsRequest;
 import io.landfall.engine.preview.WorkbookRequest;
 import io.landfall.engine.worker.NoAnswerException;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +35,15 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rejected rows of a file by cause and value, and the commands that correct or drop them. */
+/** The rejected rows of a file or a dataset, and the commands that correct or drop them. */
 public final class RejectPages implements WebFeature {
     private static final Logger LOG = LoggerFactory.getLogger(RejectPages.class);
+
+    /** The worker reads each file that the page of a dataset shows. */
+    private static final int MAX_FILES = 20;
+
+    /** Only the state of a failed file says whether its rows can be corrected, so more files are read than shown. */
+    private static final int MAX_CANDIDATES = 200;
 
     private final Database database;
     private final WebCommands commands;
@@ -53,7 +63,9 @@ public final class RejectPages implements WebFeature {
 
     @Override
     public void addTo(JavalinDefaultRoutingApi routes) {
-        routes.get("/rejects/{dataset}/{fileId}", this::show);
+        routes.get("/rejects/{dataset}", this::showAll);
+        routes.get("/rejects/{dataset}/{fileId}", context -> show(context, "rejects"));
+        routes.get("/rejects/{dataset}/{fileId}/cells", context -> show(context, "rejectCells"));
         routes.get("/rejects/{dataset}/{fileId}/workbook", this::download);
         for (Verb verb : List.of(Verb.SUBSTITUTE, Verb.UNSUBSTITUTE, Verb.CORRECT, Verb.DROP, Verb.REPROCESS)) {
             routes.post(
@@ -84,7 +96,7 @@ public final class RejectPages implements WebFeature {
     private void download(Context context) throws IOException, InterruptedException {
         Map<String, String> file = file(context);
         Optional<String> problem = sendWorkbook(context, new Request(Verb.REJECTS, file));
-        problem.ifPresent(text -> render(context, Optional.empty(), text));
+        problem.ifPresent(text -> render(context, "rejects", Optional.empty(), text));
     }
 
     /** Sends the rejected rows of a request's file as a workbook, or sets the status and returns why there is none. */
@@ -113,7 +125,38 @@ public final class RejectPages implements WebFeature {
         return Optional.empty();
     }
 
-    private void show(Context context) throws IOException, InterruptedException {
+    /** Lists the files with the most rejected rows. The page then loads the cells of one after the other. */
+    private void showAll(Context context) {
+        String dataset = context.pathParam("dataset");
+        if (datasets.named(dataset).isEmpty()) {
+            throw new NotFoundResponse();
+        }
+        List<FileState> candidates = database.inTransaction(transaction -> transaction.query(
+                "select body from landed_file where dataset = ? and ((in_stored or in_attention) and rows_quarantined > 0"
+                        + " or in_attention and stage = 'FAILED') order by rows_quarantined desc, name limit ?",
+                FileStates::read,
+                dataset,
+                MAX_CANDIDATES));
+        Map<String, FileView> files = new LinkedHashMap<>();
+        candidates.stream()
+                .map(state -> FileView.of(state, datasets))
+                .filter(file -> file.counts() || file.hasTooManyRejects())
+                .forEach(file -> files.putIfAbsent(file.file().fileId(), file));
+        Pages.show(
+                context,
+                "rejectFiles",
+                Map.of(
+                        "dataset",
+                        dataset,
+                        "datasetTitle",
+                        datasets.title(dataset),
+                        "files",
+                        files.values().stream().limit(MAX_FILES).toList(),
+                        "hasMore",
+                        files.size() > MAX_FILES || candidates.size() == MAX_CANDIDATES));
+    }
+
+    private void show(Context context, String template) throws IOException, InterruptedException {
         Request request = request(
                 context,
                 Verb.REJECTS,
@@ -130,7 +173,7 @@ public final class RejectPages implements WebFeature {
             return;
         }
         Listing listing = list(context, request);
-        render(context, listing.rows(), listing.message());
+        render(context, template, listing.rows(), listing.message());
     }
 
     /** Rejected rows, or why there are none. Both are empty if they should be asked for again. */
@@ -177,8 +220,8 @@ public final class RejectPages implements WebFeature {
                 + "\"";
     }
 
-    private void render(Context context, Optional<RejectsView> rows, String message) {
+    private void render(Context context, String template, Optional<RejectsView> rows, String message) {
         String title = datasets.title(context.pathParam("dataset"));
-        Pages.show(context, "rejects", Map.of("rejects", rows, "message", message, "datasetTitle", title));
+        Pages.show(context, template, Map.of("rejects", rows, "message", message, "datasetTitle", title));
     }
 }

@@ -25,6 +25,9 @@ import java.util.stream.IntStream;
  * @param etag changes whenever the file has been processed again
  */
 public record RejectsView(RejectedRows found, RejectOverview overview, String etag) {
+    /** Up to so many rows are quickly corrected one by one. */
+    public static final int FEW_ROWS = 10;
+
     private static final int PAGE_ROWS = 50;
     private static final int MAX_OPEN_COLUMNS = 12;
     private static final int MIN_WIDTH = 6;
@@ -92,6 +95,27 @@ public record RejectsView(RejectedRows found, RejectOverview overview, String et
         return values.get("sheet") instanceof String sheet && values.get("reason") instanceof Message reason
                 ? new Line(row, new RowPlace(sheet, line), reason, cells, folded)
                 : new Line(row, new RowPlace("", line), row.coded(), cells, folded);
+    }
+
+    /** Whether each fault of a row is one of many that a single replacement mends. False for rows that a person has asked to see. */
+    public boolean isOneOfMany(Line line) {
+        List<Cell> faulty = line.cells().stream().filter(Cell::isFaulty).toList();
+        return overview.filter().equals(Filter.ALL)
+                && overview.skip() == 0
+                && !faulty.isEmpty()
+                && faulty.stream()
+                        .allMatch(cell -> overview.causes().stream()
+                                .anyMatch(cause ->
+                                        cause.column().equals(cell.column()) && isFrequent(cause, cell.text())));
+    }
+
+    private static boolean isFrequent(Cause cause, String text) {
+        return cause.values().stream()
+                        .anyMatch(
+                                value -> value.rows() > FEW_ROWS && value.text().equals(text))
+                || cause.proposals().stream()
+                        .anyMatch(proposal -> proposal.rows() > FEW_ROWS
+                                && proposal.replacement().applyTo(text).isPresent());
     }
 
     /** Whether a proposal puts digits in place of letters, which look almost the same. */

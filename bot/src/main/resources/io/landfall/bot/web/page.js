@@ -195,7 +195,7 @@ async function command(address, body, show = tell) {
   return answer.ok && !answer.headers.has("Landfall-Held");
 }
 
-/** Sends the command of a button or form, which gets the event "done" after a success. */
+/** Sends the command of a button or form, which gets the event "done" after a success. Returns whether it was done. */
 async function send(source, controls, address, body) {
   const focused = document.activeElement;
   controls.forEach((control) => { control.disabled = true; });
@@ -213,6 +213,7 @@ async function send(source, controls, address, body) {
     focused.focus();
   }
   refresh();
+  return isDone;
 }
 
 /** Buttons that send a command, and show what came of it. */
