@@ -33,5 +33,6 @@
       <label>${texts.get("grid.to")} <input type="date" name="to" max="9999-12-31" value="${selection.get(Key.TO).orElse("")}"></label>
       <button>${texts.get("grid.apply")}</button>
     </form>
+    <p><a id="spellings" data-keep="spellings" hidden>${texts.get("grid.spellings")}</a></p>
   </details>
 </div>

@@ -14,7 +14,7 @@
 !{RowSelection selection = view.selection(); boolean rejected = selection.shows(RowSelection.REJECTED); int shown = view.content().rows().size();}
 @template.layout(texts = texts, person = person, title = title, assets = List.of("tabulator/style.css", "grid.css", "rows.css"), content = @`
   @template.dataset.tabs(texts = texts, dataset = selection.dataset(), title = title, current = "rows")
-  <div id="rows" data-etag="${view.etag()}" data-content="${Json.text(view.content())}" data-spellings="${texts.get("grid.spellings")}">
+  <div id="rows" data-etag="${view.etag()}" data-content="${Json.text(view.content())}" data-filter="${texts.get("grid.filter")}" data-filter-or-merge="${texts.get("grid.filter-or-merge")}">
     <div class="filter">
       <form role="search" action="${RowSelection.of(selection.dataset()).address()}">
         @template.grid.kept(selection = selection.without(Key.Q))

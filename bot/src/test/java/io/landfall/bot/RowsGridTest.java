@@ -260,8 +260,11 @@ class RowsGridTest {
             assertThat(PageFit.problems(browser, "rows")).isEmpty();
 
             browser.driver().executeScript("document.cookie = 'language=ru; path=/'");
-            browser.await("#filters summary").click();
-            browser.await("[name=column] [value=amount]").click();
+            browser.await(".tabulator-col a[href$='sort=item'] + button").click();
+            assertThat(browser.await("#spellings", "Merge spellings").getDomAttribute("href"))
+                    .endsWith("/spellings/item");
+            browser.await(".tabulator-col a[href$='sort=amount'] + button").click();
+            assertThat(browser.all("#spellings:not([hidden])")).isEmpty();
             browser.await("[name=is] [value=ge]").click();
             browser.await("[name=value]").sendKeys("2 000,500\n");
             browser.await(".tabulator-col a[href*='sort=amount&where']").click();

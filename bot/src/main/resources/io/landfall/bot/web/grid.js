@@ -8,7 +8,7 @@ import { TabulatorFull as Tabulator } from "/assets/tabulator/script.js";
  * @property {string} [note] follows the title
  * @property {string} [kind] a class of its cells
  * @property {string} [href] makes its title a link
- * @property {{sign: string, name: string, href: string}} [action] a second link in its header
+ * @property {{name: string, run: () => void}} [action] a button in its header, which the page gives its icon
  *
  * @typedef {object} Row
  * @property {number} number
@@ -50,7 +50,7 @@ function header({ title, note, href, action }) {
   const element = document.createElement("span");
   element.append(label(title, note, href));
   if (action) {
-    element.append(Object.assign(label(action.sign, "", action.href), { title: action.name, ariaLabel: action.name }));
+    element.append(Object.assign(document.createElement("button"), { title: action.name, ariaLabel: action.name, onclick: action.run }));
   }
   return element;
 }

@@ -12,22 +12,40 @@ const page = /** @type {HTMLElement} */ (document.getElementById("rows"));
 const grid = new Grid(/** @type {HTMLElement} */ (document.getElementById("rows-grid")));
 let shown = "";
 
+/** It has the grid's columns in their order, without sender and file. */
+const columnChoice = () => /** @type {HTMLSelectElement} */ (page.querySelector("#filters [name=column]"));
+
+/** Offers to merge the spellings of the filter's column, if it is one of texts. */
+function offerSpellings() {
+  const href = JSON.parse(shown).columns[columnChoice().selectedIndex]?.spellings ?? "";
+  Object.assign(/** @type {HTMLElement} */ (document.getElementById("spellings")), { href, hidden: !href });
+}
+
+/** @param {number} index of a column */
+function openFilter(index) {
+  document.getElementById("filters")?.setAttribute("open", "");
+  columnChoice().selectedIndex = index;
+  offerSpellings();
+  /** @type {HTMLElement} */ (page.querySelector("#filters [name=value]")).focus();
+}
+
 async function show() {
   const content = page.dataset.content ?? "";
   if (content === shown) {
     return;
   }
   shown = content;
+  offerSpellings();
   /** @type {{columns: Head[], rows: Line[]}} */
   const { columns, rows } = JSON.parse(content);
   /** @param {Line} row @param {string} column */
   const address = (row, column) => (column ? `${row.href}?${new URLSearchParams({ column })}` : row.href);
   await grid.show(
-    columns.map(({ title, href, sorted, spellings }) => ({
+    columns.map(({ title, href, sorted, spellings }, index) => ({
       title,
       href,
       note: ARROWS[sorted],
-      action: spellings ? { sign: "≈", name: `${page.dataset.spellings}: ${title}`, href: spellings } : undefined,
+      action: index < columnChoice().length ? { name: `${spellings ? page.dataset.filterOrMerge : page.dataset.filter}: ${title}`, run: () => openFilter(index) } : undefined,
     })),
     rows.map((row) => ({ ...row, href: address(row, row.faulty), links: columns.map(({ name }) => address(row, name || row.faulty)) })),
     true,
@@ -37,5 +55,6 @@ async function show() {
   });
 }
 
+page.addEventListener("change", offerSpellings);
 document.addEventListener("renewed", show);
 show();
