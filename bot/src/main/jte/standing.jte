@@ -17,6 +17,7 @@
 @elseif(file.is(FileStatus.FAILED, FileStatus.WAITS, FileStatus.AMBER))
   <small><bdi>${texts.said(file.message())}</bdi></small>
 @endif
+@if(file.countsInOtherScale())<small class="problem">${texts.get("unusual.scale", file.known().countingRows())}</small>@endif
 @template.marks(texts = texts, file = file)
 !{List<String> unknown = FileHints.unknownColumns(file.notes());}
 @if(!unknown.isEmpty())

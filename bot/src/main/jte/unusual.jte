@@ -10,6 +10,7 @@
       <li class="text"><bdi>${texts.said(reason)}</bdi></li>
     @endfor
   </ul>
+  @if(file.countsInOtherScale())<p class="problem">${texts.get("unusual.scale", file.known().countingRows())}</p>@endif
   <p>${texts.get("unusual.advice")}</p>
   <div class="actions">
     <button data-post="/files/${file.file().key()}/confirm" data-then="/datasets/${file.file().dataset()}/files">${texts.get("unusual.confirm")}</button>

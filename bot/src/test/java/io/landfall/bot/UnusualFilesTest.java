@@ -11,6 +11,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -89,6 +90,29 @@ class UnusualFilesTest {
                     .contains("edit 1: ✅")
                     .doesNotContain("⚠️");
             assertThat(needingAttention(bot)).isZero();
+        }
+    }
+
+    @Test
+    void thePageSetsAWholeColumnApartFromRejectedRowsUntilItIsConfirmed() throws Exception {
+        try (LoneBot bot = new LoneBot(folder, LoneBot.CHAT);
+                WebServer server = bot.bot.pages(0)) {
+            bot.take(TestEvents.wholeWay(TestEvents.file("april.csv")));
+            bot.take(stored(FILE, List.of(REASON)));
+            assertThat(files(server))
+                    .containsOnlyOnce("The whole column differs")
+                    .contains("They include 393 rows");
+
+            bot.take(stored(CONFIRMED, List.of()));
+            assertThat(files(server)).contains("may.csv").doesNotContain("The whole column differs");
+        }
+    }
+
+    private static String files(WebServer server) throws Exception {
+        try (InputStream page = URI.create("http://127.0.0.1:" + server.port() + "/files")
+                .toURL()
+                .openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

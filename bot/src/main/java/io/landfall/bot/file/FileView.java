@@ -156,6 +156,12 @@ public record FileView(
         return texts.get(known.returned().isPresent() ? "return.state" : "state." + state.word());
     }
 
+    /** Whether it counts unconfirmed, although a whole column of its numbers is many times larger or smaller than usual. */
+    public boolean countsInOtherScale() {
+        return is(FileStatus.AMBER)
+                && unusual.stream().map(Message::code).anyMatch(List.of("unusual.larger", "unusual.smaller")::contains);
+    }
+
     /** Whether it failed only for the number of its rejected rows, which can be corrected. */
     public boolean hasTooManyRejects() {
         return is(FileStatus.FAILED) && known.failedAs(FailureKind.TOO_MANY_REJECTED);
