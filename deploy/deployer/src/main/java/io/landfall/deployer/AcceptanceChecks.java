@@ -73,8 +73,8 @@ final class AcceptanceChecks {
         return cause;
     }
 
-    /** Checks a job that has been running since a time. */
-    Verdict look(String job, Instant since, Instant now) throws IOException, InterruptedException {
+    /** Checks a job that has been running since a time. The time limits grow by its startup, which shows how busy the machine is. */
+    Verdict look(String job, Duration startup, Instant since, Instant now) throws IOException, InterruptedException {
         Optional<JsonNode> found = flink.find(job);
         if (found.isEmpty()) {
             return new Verdict.Failed(Message.of("deploy.job-unknown"));
@@ -90,9 +90,9 @@ final class AcceptanceChecks {
         }
         int checkpoints = flink.checkpoints(job);
         Duration lasted = Duration.between(since, now);
-        if (checkpoints == 0 && lasted.compareTo(TO_FIRST_CHECKPOINT) > 0) {
-            return new Verdict.Failed(
-                    Message.of("deploy.no-checkpoint").with("seconds", TO_FIRST_CHECKPOINT.toSeconds()));
+        if (checkpoints == 0 && lasted.compareTo(TO_FIRST_CHECKPOINT.plus(startup)) > 0) {
+            return new Verdict.Failed(Message.of("deploy.no-checkpoint")
+                    .with("seconds", TO_FIRST_CHECKPOINT.plus(startup).toSeconds()));
         }
         ProbeFile.Outcome probed = probe.look();
         if (probed instanceof ProbeFile.Outcome.Wrong wrong) {
@@ -109,9 +109,9 @@ final class AcceptanceChecks {
                                     ? Message.of("deploy.probe-passed")
                                     : Message.of("deploy.files-go-on")));
         }
-        if (lasted.compareTo(TO_PASS) > 0) {
+        if (lasted.compareTo(TO_PASS.plus(startup)) > 0) {
             return new Verdict.Failed(Message.of("deploy.not-passed")
-                    .with("seconds", TO_PASS.toSeconds())
+                    .with("seconds", TO_PASS.plus(startup).toSeconds())
                     .with("checkpoints", checkpoints)
                     .with("work", works ? Message.of("deploy.files-went-on") : Message.of("deploy.nothing-went-on"))
                     .with("running", runs ? Message.NONE : Message.of("deploy.partly-running")));

@@ -25,7 +25,9 @@ import java.util.Optional;
  */
 final class DeploymentSteps {
     private static final Duration TO_STOP = Duration.ofSeconds(90);
-    private static final Duration TO_RUN = Duration.ofSeconds(90);
+
+    /** Only for a start that hangs: one that fails is noticed at once, and on a busy machine the way back is as slow. */
+    private static final Duration TO_RUN = Duration.ofMinutes(5);
 
     private final FlinkRest flink;
     private final JobControl job;
@@ -202,7 +204,10 @@ final class DeploymentSteps {
 
     private Optional<Deployment> prove(Deployment deployment) throws IOException, InterruptedException {
         Instant since = deployment.at(DeploymentStep.RUNNING).orElseThrow();
-        AcceptanceChecks.Verdict verdict = acceptance.look(deployment.job().orElseThrow(), since, clock.instant());
+        Duration startup =
+                Duration.between(deployment.at(DeploymentStep.STARTING).orElse(since), since);
+        AcceptanceChecks.Verdict verdict =
+                acceptance.look(deployment.job().orElseThrow(), startup, since, clock.instant());
         if (verdict instanceof AcceptanceChecks.Verdict.Passed passed) {
             return Optional.of(to(deployment, DeploymentStep.KEPT, kept(deployment, passed.message())));
         }
