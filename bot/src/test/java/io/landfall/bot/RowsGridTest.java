@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.apache.parquet.example.data.Group;
 import org.apache.parquet.hadoop.ParquetReader;
 import org.apache.parquet.hadoop.example.GroupReadSupport;
@@ -188,6 +189,25 @@ class RowsGridTest {
                             .headers()
                             .allValues("Content-Disposition"))
                     .containsExactly("attachment; filename=\"climate-daily-partial.csv\"");
+        }
+    }
+
+    @Test
+    void aDownloadStopsWaitingForAFileThatNoLongerCounts(@TempDir Path own) throws Exception {
+        try (Offices other = new Offices(own, Offices.CONTRACT)) {
+            other.store("kept.csv", "North", "2026-01-15", 2, 1);
+            FileRef unpublished = other.seal("new.csv", Offices.EAST, 2);
+            other.lone.bot.parts.watchDatasets.look();
+            FutureTask<HttpResponse<String>> download = new FutureTask<>(() -> other.ask("GET", ROWS + ".csv", ""));
+            new Thread(download).start();
+            // It rolls back between its attempts.
+            Eventually.holds(() -> other.lone.database.inTransaction(transaction -> transaction.exists(
+                    "select 1 from pg_stat_activity where datname = current_database() and query = 'ROLLBACK'")));
+
+            other.lone.job.take(TestEvents.withdrawn(unpublished));
+
+            assertThat(download.get().statusCode()).isEqualTo(200);
+            assertThat(download.get().body().lines()).hasSize(3);
         }
     }
 

@@ -55,8 +55,8 @@ public final class RowDownloads {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int FETCHED_CELLS = 10_000;
 
-    /** A publisher that is behind gets three seconds. */
-    private static final int MAX_ATTEMPTS = 7;
+    /** A publisher that is behind gets ten seconds. */
+    private static final int MAX_ATTEMPTS = 21;
 
     private static final long PAUSE_MILLIS = 500;
 
@@ -114,11 +114,15 @@ public final class RowDownloads {
             throws IOException, InterruptedException, SQLException {
         Texts texts = Pages.texts(context);
         RowSelection selection = RowSelection.parse(contract.dataset(), context.queryParamMap());
-        // Read once, so that rows which keep arriving don't hold the download up.
+        // Kept, so that rows which keep arriving don't hold the download up.
         List<Gaps.Due> due = due(context, contract.dataset());
         for (int attempt = 1; ; attempt++) {
             SelectedRows rows = SelectedRows.open(connection, contract, selection, texts);
             Gaps gaps = Gaps.find(rows, due);
+            if (!gaps.isEmpty()) {
+                // The publisher may have gone on to a later change, and then never has the rows of that one.
+                gaps = Gaps.find(rows, due(context, contract.dataset()));
+            }
             if (gaps.isEmpty() || "true".equals(context.queryParam("partial"))) {
                 context.header("Cache-Control", "no-store");
                 String name = contract.dataset()
