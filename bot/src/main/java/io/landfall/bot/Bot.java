@@ -47,6 +47,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The bot's features on one database, without the world outside: events and updates are put in, a messenger and a
@@ -157,8 +158,8 @@ final class Bot implements AutoCloseable {
     }
 
     /** Serves the pages on a port; 0 for any free one. */
-    WebServer pages(int port) {
-        return new WebServer(pages, parts.settings.web(), port);
+    WebServer pages(int port, WebFeature... more) {
+        return new WebServer(Stream.concat(pages.stream(), Stream.of(more)).toList(), parts.settings.web(), port);
     }
 
     /** The messages of backlogs. */

@@ -17,6 +17,7 @@ import io.landfall.bot.telegram.TelegramApi;
 import io.landfall.bot.telegram.TokenRefusedException;
 import io.landfall.bot.telegram.UnreachableException;
 import io.landfall.bot.text.Texts;
+import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebServer;
 import io.landfall.bot.worker.Backoff;
 import io.landfall.contract.command.Role;
@@ -83,7 +84,7 @@ public final class BotMain {
                         settings.database(), settings.databasePassword(), () -> firstContent(copies, shutdown))) {
             Bot bot = new Bot(database, settings, worker, clock);
             BotMetrics metrics = new BotMetrics(database, bot.messages(), clock);
-            WebServer pages = bot.pages(settings.webPort());
+            WebServer pages = bot.pages(settings.webPort(), Pages.startingUntil(bot.parts.watchDatasets::hasRead));
             LOG.info("bot: pages at {}", settings.webAddress().orElse(settings.here()));
             settings.web().warning().ifPresent(warning -> LOG.warn("{}", warning.english()));
             ConsumeEvents events = new ConsumeEvents(consumer(settings), bot.takeEvents(), clock);

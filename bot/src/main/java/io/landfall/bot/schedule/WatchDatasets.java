@@ -45,6 +45,7 @@ public final class WatchDatasets {
     private final Persons persons;
     private final Clock clock;
     private int set;
+    private volatile boolean hasRead;
     private List<DatasetContract> contracts = List.of();
 
     /** Reads contracts from these files, and calls {@code onChange} when it has others. */
@@ -74,6 +75,7 @@ public final class WatchDatasets {
     /** Looks once; returns when to look again. */
     public Duration look() {
         readContracts();
+        hasRead = true;
         for (DatasetContract contract : contracts) {
             Instant now = clock.instant();
             try {
@@ -97,6 +99,11 @@ public final class WatchDatasets {
         database.change(transaction -> missing.forgetOthers(transaction, datasets, clock.instant()));
         followSavedForms(datasets);
         return PAUSE;
+    }
+
+    /** Whether the contracts were read since the start. */
+    public boolean hasRead() {
+        return hasRead;
     }
 
     private void followSavedForms(List<String> datasets) {

@@ -4,6 +4,7 @@ import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
 import io.landfall.bot.person.Person;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Role;
@@ -11,7 +12,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Renders the templates of {@code src/main/jte}, which escape every value by its place. */
@@ -22,6 +25,7 @@ public final class Pages {
     private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(ContentType.Html);
 
     private static final String LANGUAGE = "language";
+    private static final String STARTING = "starting";
 
     private Pages() {}
 
@@ -55,6 +59,20 @@ public final class Pages {
 
     static void notFound(Context context) {
         show(context, "missing", Map.of());
+    }
+
+    /** Until the contracts are read, no one knows whether a page of a dataset is missing: the browser asks again. */
+    public static WebFeature startingUntil(BooleanSupplier areContractsRead) {
+        return routes -> routes.before(context -> context.attribute(STARTING, !areContractsRead.getAsBoolean()))
+                .after("/datasets/{dataset}/*", context -> {
+                    if (context.status() == HttpStatus.NOT_FOUND && Objects.equals(context.attribute(STARTING), true)) {
+                        context.status(HttpStatus.SERVICE_UNAVAILABLE)
+                                .header("Retry-After", "3")
+                                .header("Refresh", "3")
+                                .contentType("text/plain; charset=utf-8")
+                                .result(texts(context).get("starting"));
+                    }
+                });
     }
 
     /** Answers one request in a language, whatever the browser prefers. */
