@@ -137,11 +137,12 @@ class PicturesTest {
                     .moveToElement(plot, -plot.getSize().width / 4, 0)
                     .perform();
             browser.await(".marks", "2, from line 6004");
+            int step = plot.getSize().width * 44 / 2400; // 44 of its 2,400 seconds
             new Actions(browser.driver())
                     .moveToElement(plot)
                     .clickAndHold()
-                    .moveByOffset(20, 0)
-                    .moveByOffset(20, 0)
+                    .moveByOffset(step, 0)
+                    .moveByOffset(step, 0)
                     .release()
                     .moveToElement(browser.await(".zoom"))
                     .perform();
