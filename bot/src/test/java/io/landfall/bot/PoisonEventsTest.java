@@ -67,7 +67,10 @@ class PoisonEventsTest {
             broker.updateBeginningOffsets(records.keySet().stream().collect(Collectors.toMap(key -> key, key -> 0L)));
             broker.rebalance(records.keySet());
             records.values().forEach(partition -> partition.forEach(broker::addRecord));
-            assertThat(consume.takeNext()).as("rest after a failure").isZero();
+            do {
+                assertThat(consume.takeNext()).as("rest after a failure").isZero();
+            } while (broker.committed(records.keySet()).entrySet().stream()
+                    .anyMatch(each -> each.getValue().offset() < broker.position(each.getKey())));
             bot.show();
 
             records.forEach((partition, all) ->

@@ -4,16 +4,21 @@ import io.cloudevents.kafka.CloudEventDeserializer;
 import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.worker.Backoff;
 import io.landfall.contract.event.CloudEventCodec;
+import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -24,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads events from Kafka and commits the offsets of each batch after all of it was processed. A record that is not a
- * valid event is logged and skipped; if the database fails, the same records are read again.
+ * Reads events from Kafka, and commits the offsets up to the first one that is not processed. The events of files queue up, and all
+ * others overtake them: a thousand files give thousands of transactions, and a login or a command's result must not wait for those.
+ * A record that is not a valid event is logged and skipped; if the database fails, the same records are read again.
  */
 public final class ConsumeEvents implements AutoCloseable {
     /** Consumer group of the bot. */
@@ -35,14 +41,24 @@ public final class ConsumeEvents implements AutoCloseable {
     private static final int LONGEST_REASON = 300;
     private static final Duration LONGEST_GOODBYE = Duration.ofSeconds(3);
     private static final Duration FIRST_POLLS = Duration.ofMillis(500);
+    private static final Duration BUSY_POLL_WAIT = Duration.ofMillis(10);
     private static final Duration MAX_POLL_WAIT = Duration.ofSeconds(2);
 
+    /** So many events of files are processed between two polls. */
+    private static final int TURN = 20;
+
+    /** With so many in the queue, no more events of files are read. */
+    private static final int MAX_QUEUED = 200;
+
+    private final Deque<Received> queued = new ArrayDeque<>();
     private final Consumer<byte[], byte[]> consumer;
     private final TakeEvents take;
     private final CloudEventDeserializer deserializer = new CloudEventDeserializer();
     private final BrokerWatch broker;
     private int failures;
     private volatile boolean assigned;
+
+    private record Received(TopicPartition partition, long offset, StageEvent event) {}
 
     /** Takes a consumer that starts at the earliest offset and confirms nothing by itself; it is closed with this. */
     public ConsumeEvents(Consumer<byte[], byte[]> consumer, TakeEvents take, InstantSource clock) {
@@ -62,23 +78,69 @@ public final class ConsumeEvents implements AutoCloseable {
 
     /** Takes the next batch; returns how long to rest. */
     public Duration takeNext() {
-        ConsumerRecords<byte[], byte[]> records = consumer.poll(assigned ? MAX_POLL_WAIT : FIRST_POLLS);
-        assigned = assigned || !consumer.assignment().isEmpty();
-        if (records.isEmpty()) {
+        ConsumerRecords<byte[], byte[]> records = poll();
+        if (records.isEmpty() && queued.isEmpty()) {
             broker.look(isConnected());
             return Duration.ZERO;
         }
+        Deque<Received> urgent = new ArrayDeque<>();
+        for (ConsumerRecord<byte[], byte[]> record : records) {
+            TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+            read(record)
+                    .ifPresent(event ->
+                            (canWait(event) ? queued : urgent).add(new Received(partition, record.offset(), event)));
+        }
+        Set<TopicPartition> partitions = new HashSet<>(records.partitions());
+        queued.forEach(each -> partitions.add(each.partition()));
         try {
-            records.forEach(record -> read(record).ifPresent(take::take));
+            process(queued, TURN); // first, so that without a backlog a result follows the events of its files
+            process(urgent, urgent.size());
             failures = 0;
         } catch (DatabaseException e) {
             failures++;
-            LOG.error("{} events can't be taken; reading them again", records.count(), e);
-            records.partitions().forEach(partition -> consumer.seek(partition, firstOffset(records, partition)));
+            queued.addAll(urgent);
+            LOG.error("{} events can't be taken; reading them again", queued.size(), e);
+            firstUnprocessed(partitions).forEach(consumer::seek);
+            queued.clear();
             return Backoff.after(failures);
         }
-        consumer.commitSync(after(records));
+        consumer.commitSync(firstUnprocessed(partitions));
         return Duration.ZERO;
+    }
+
+    /** Kafka's client returns all that it has fetched before it fetches again, except for paused partitions. */
+    private ConsumerRecords<byte[], byte[]> poll() {
+        if (queued.size() < MAX_QUEUED) {
+            consumer.resume(consumer.paused());
+        } else {
+            consumer.pause(consumer.assignment().stream()
+                    .filter(partition -> isOfFiles(partition.topic()))
+                    .toList());
+        }
+        Duration idle = assigned ? MAX_POLL_WAIT : FIRST_POLLS;
+        ConsumerRecords<byte[], byte[]> records = consumer.poll(queued.isEmpty() ? idle : BUSY_POLL_WAIT);
+        Set<TopicPartition> own = consumer.assignment();
+        assigned = assigned || !own.isEmpty();
+        queued.removeIf(each -> !own.contains(each.partition()));
+        return records;
+    }
+
+    /** The automatic report of a file stays behind its events, which decide whether it is sent. */
+    private static boolean canWait(StageEvent event) {
+        return isOfFiles(event.type().topic())
+                || (event.data() instanceof EventData.ReportReady ready
+                        && ready.commandId().isEmpty());
+    }
+
+    private static boolean isOfFiles(String topic) {
+        return topic.startsWith("landfall.file.");
+    }
+
+    private void process(Deque<Received> events, int max) {
+        for (int done = 0; done < max && !events.isEmpty(); done++) {
+            take.take(events.element().event());
+            events.remove();
+        }
     }
 
     private boolean isConnected() {
@@ -114,16 +176,14 @@ public final class ConsumeEvents implements AutoCloseable {
         }
     }
 
-    private static long firstOffset(ConsumerRecords<byte[], byte[]> records, TopicPartition partition) {
-        return records.records(partition).get(0).offset();
-    }
-
-    private static Map<TopicPartition, OffsetAndMetadata> after(ConsumerRecords<byte[], byte[]> records) {
+    private Map<TopicPartition, OffsetAndMetadata> firstUnprocessed(Set<TopicPartition> partitions) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        for (TopicPartition partition : records.partitions()) {
-            List<ConsumerRecord<byte[], byte[]>> batch = records.records(partition);
-            offsets.put(
-                    partition, new OffsetAndMetadata(batch.get(batch.size() - 1).offset() + 1));
+        for (TopicPartition partition : partitions) {
+            long first = queued.stream()
+                    .filter(each -> each.partition().equals(partition))
+                    .mapToLong(Received::offset)
+                    .reduce(consumer.position(partition), Math::min);
+            offsets.put(partition, new OffsetAndMetadata(first));
         }
         return offsets;
     }

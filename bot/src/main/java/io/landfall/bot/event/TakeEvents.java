@@ -66,17 +66,8 @@ public final class TakeEvents {
     }
 
     private boolean isNew(Transaction transaction, StageEvent event) {
-        String id = identity(event);
-        boolean seen =
-                transaction.exists("select 1 from seen_event where source = ? and event_id = ?", event.source(), id);
-        if (!seen) {
-            transaction.update(
-                    "insert into seen_event (source, event_id, seen_at) values (?, ?, ?)",
-                    event.source(),
-                    id,
-                    clock.instant());
-        }
-        return !seen;
+        String insert = "insert into seen_event (source, event_id, seen_at) values (?, ?, ?) on conflict do nothing";
+        return transaction.update(insert, event.source(), identity(event), clock.instant()) > 0;
     }
 
     /** The same report may be the answer to several commands: each of them is to be answered. */

@@ -6,6 +6,7 @@ import io.landfall.bot.TestClock;
 import io.landfall.bot.TestDatabase;
 import io.landfall.bot.TestEvents;
 import io.landfall.bot.database.Database;
+import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Kafka's own stand-in for a broker plays the broker. */
 class ConsumeEventsTest {
@@ -81,6 +84,40 @@ class ConsumeEventsTest {
 
             assertThat(taken).containsExactly(FIRST.id());
             assertThat(confirmed(broker)).isEqualTo(2);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COMMAND", "COMMAND_RESULT", "DATASETS"})
+    void anEventOvertakesABacklogOfFilesWhichIsConfirmedOnlyAsItIsTaken(EventType type) {
+        StageEvent urgent = TestEvents.ofEveryType("c-1", "c-2").stream()
+                .filter(event -> event.type() == type)
+                .findFirst()
+                .orElseThrow();
+        TopicPartition other = new TopicPartition(type.topic(), 0);
+        List<String> files = new ArrayList<>();
+        try (Database database = TestDatabase.connect(folder);
+                MockConsumer<byte[], byte[]> broker = broker()) {
+            ConsumeEvents consume = consuming(broker, database, 0);
+            broker.updateBeginningOffsets(Map.of(other, 0L));
+            broker.rebalance(List.of(PARTITION, other));
+            for (int offset = 0; offset < 300; offset++) {
+                StageEvent event = TestEvents.arrived(TestEvents.file(offset + ".csv"));
+                files.add(event.id());
+                broker.addRecord(record(offset, event));
+            }
+            consume.takeNext();
+            broker.addRecord(record(0, urgent));
+            consume.takeNext();
+
+            assertThat(taken).hasSizeLessThan(50).endsWith(urgent.id());
+            assertThat(confirmed(broker)).isEqualTo(taken.size() - 1);
+            assertThat(broker.paused()).containsExactly(PARTITION);
+
+            files.forEach(any -> consume.takeNext());
+            assertThat(taken).filteredOn(files::contains).isEqualTo(files);
+            assertThat(confirmed(broker)).isEqualTo(300);
+            assertThat(broker.paused()).isEmpty();
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.Semaphore;
 import org.apache.flink.streaming.api.functions.async.ResultFuture;
 
 /**
- * The threads of commands. Proofs, previews, other long commands and short ones never wait for each other. Proofs and previews change
+ * The threads of commands. Proofs, previews, bulk work, other long commands and short ones never wait for each other. Proofs and previews change
  * nothing, so they are refused before they take all places in the operator.
  */
 final class CommandThreads {
@@ -29,9 +29,13 @@ final class CommandThreads {
     private static final Set<Verb> SHORT =
             Set.of(Verb.PAUSE, Verb.RESUME, Verb.DELETE, Verb.REPLACE, Verb.FAIL, Verb.WITHDRAW);
 
+    /** Work on whole datasets, and the collector's. An answer or a closing must not wait for it. */
+    private static final Set<Verb> BULK = Set.of(Verb.REPROCESS, Verb.JANITOR, Verb.ERASE, Verb.INCLUDE, Verb.LAND);
+
     private final BlockingWork work;
     private final Group proofs;
     private final Group previews;
+    private final Group bulk;
     private final Group longOnes;
     private final Group shortOnes;
     private final Map<String, CompletableFuture<Void>> lastTrials = new HashMap<>();
@@ -42,6 +46,7 @@ final class CommandThreads {
         this.work = work;
         proofs = new Group(work.threads(LONG_AT_ONCE), new Semaphore(MAX_WAITING));
         previews = new Group(work.threads(LONG_AT_ONCE), new Semaphore(MAX_WAITING));
+        bulk = new Group(work.threads(LONG_AT_ONCE), new Semaphore(Integer.MAX_VALUE));
         longOnes = new Group(work.threads(LONG_AT_ONCE), new Semaphore(Integer.MAX_VALUE));
         shortOnes = new Group(work.threads(1), new Semaphore(Integer.MAX_VALUE));
     }
@@ -87,6 +92,9 @@ final class CommandThreads {
         }
         if (PREVIEWS.contains(verb)) {
             return previews;
+        }
+        if (BULK.contains(verb)) {
+            return bulk;
         }
         if (verb == Verb.ACCEPT) {
             // With answers the contract is drafted again.

@@ -110,6 +110,23 @@ class CommandThreadsTest {
         }
     }
 
+    @Test
+    @Timeout(120)
+    void endlessBulkWorkDelaysNoDecision() throws Exception {
+        Harness operator = new Harness(new Commands("REPROCESS", "JANITOR", "LAND"));
+        try {
+            operator.open();
+            for (String verb : List.of("REPROCESS", "JANITOR", "LAND", "ANSWER", "EDIT", "CLOSE")) {
+                operator.processElement(verb, 0);
+            }
+
+            operator.await(3);
+            assertThat(operator.extractOutputValues()).containsExactlyInAnyOrder("ANSWER", "EDIT", "CLOSE");
+        } finally {
+            operator.close();
+        }
+    }
+
     @SuppressWarnings("try") // Flink declares its close()
     private static final class Harness extends OneInputStreamOperatorTestHarness<String, String> {
         Harness(Commands commands) throws Exception {

@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The paths of one dataset that are to be compared with its state. News go before the paths of a full comparison. */
+/** The paths of one dataset that are to be compared with its state. People's decisions go first, then other news, then a full comparison. */
 final class DuePaths {
+    private final Set<String> decided = new LinkedHashSet<>();
     private final Set<String> news = new LinkedHashSet<>();
     private final Set<String> backlog = new LinkedHashSet<>();
     private final Set<String> failed = new LinkedHashSet<>();
@@ -49,6 +50,10 @@ final class DuePaths {
         news.addAll(paths);
     }
 
+    synchronized void addFirst(Collection<String> paths) {
+        decided.addAll(paths);
+    }
+
     synchronized void addLast(Collection<String> paths) {
         backlog.addAll(paths);
     }
@@ -72,7 +77,8 @@ final class DuePaths {
 
     synchronized Optional<String> take() {
         Optional<String> next =
-                news.stream().findFirst().or(() -> backlog.stream().findFirst());
+                Stream.of(decided, news, backlog).flatMap(Set::stream).findFirst();
+        next.ifPresent(decided::remove);
         next.ifPresent(news::remove);
         next.ifPresent(backlog::remove);
         return next;

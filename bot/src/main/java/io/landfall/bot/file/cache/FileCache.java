@@ -81,7 +81,7 @@ public final class FileCache implements EventReaction {
         news.changes()
                 .forEach(change -> histories
                         .read(dataset, state -> DuePaths.of(change, state))
-                        .ifPresent(due(dataset)::add));
+                        .ifPresent(change.cause().by().isEmpty() ? due(dataset)::add : due(dataset)::addFirst));
         signal.raise();
     }
 
