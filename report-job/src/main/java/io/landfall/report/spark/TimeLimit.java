@@ -9,8 +9,19 @@ import java.util.UUID;
 import org.apache.spark.SparkContext;
 import org.apache.spark.sql.SparkSession;
 
-/** Ends the queries that the current thread runs when they take too long together, so that others get their turn. */
+/**
+ * Ends the queries that the current thread runs when they take too long together, so that others get their turn. A local Spark must
+ * also have used that much processor time, so a busy machine fails no report. A cluster reports none for tasks that still run.
+ */
 public final class TimeLimit implements AutoCloseable {
+    private static final Duration CHECK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration MAX_STANDSTILL = Duration.ofMinutes(5);
+
+    /** A busy machine may take so many times as long for the same work. */
+    private static final int MAX_SLOWDOWN = 20;
+
+    private volatile long start = System.nanoTime();
+    private final Duration workBefore = processorTime();
     private final SparkContext spark;
     private final Duration limit;
     private final Timer timer = new Timer("time-limit", true);
@@ -22,10 +33,6 @@ public final class TimeLimit implements AutoCloseable {
         this.limit = limit;
         String group = "report-" + UUID.randomUUID();
         spark.setJobGroup(group, "a report", true);
-        schedule(group);
-    }
-
-    private void schedule(String group) {
         timer.schedule(
                 new TimerTask() {
                     @Override
@@ -33,17 +40,33 @@ public final class TimeLimit implements AutoCloseable {
                         end(group);
                     }
                 },
-                limit.toMillis());
+                limit.toMillis(),
+                CHECK_AGAIN.toMillis());
     }
 
     /** Queries that wait for workers of a cluster take no time of their own. */
     private void end(String group) {
         if (!spark.isLocal() && spark.statusTracker().getExecutorInfos().length <= 1) {
-            schedule(group);
+            start = System.nanoTime();
+            return;
+        }
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+        if (mayGoOn(limit, spark.isLocal() ? processorTime().minus(workBefore) : elapsed, elapsed)) {
             return;
         }
         isOver = true;
+        timer.cancel();
         spark.cancelJobGroupAndFutureJobs(group, "it takes longer than " + limit.toSeconds() + " s");
+    }
+
+    /** Queries that hang do no work, and must end too. */
+    static boolean mayGoOn(Duration limit, Duration work, Duration elapsed) {
+        Duration allowed = limit.plus(MAX_STANDSTILL).plus(work.multipliedBy(MAX_SLOWDOWN));
+        return work.compareTo(limit) < 0 && elapsed.compareTo(allowed) < 0;
+    }
+
+    private static Duration processorTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     /**
