@@ -90,8 +90,10 @@ class RevisionsTest {
     }
 
     @Test
-    void commandsThatGaveWayLeaveNoGapsInTheRevisions() throws IOException {
-        document(report(3, 0, PeriodCommands.PREFIX));
+    void anOpenPeriodGetsItsNextNumberOnlyIfItsRowsHaveChanged() throws IOException {
+        ReportOutcome.Ready first = (ReportOutcome.Ready) report(3, 0, PeriodCommands.PREFIX);
+        history.accept("april.csv", 1, "East", "2026-04-01T08:00", "'Jam', 50000, 1");
+        assertThat(report(4, 0, PeriodCommands.PREFIX)).isEqualTo(first);
 
         history.accept("late.csv", 1, "South", "2026-03-20T08:00", "'Jam', 300, 1");
         document(report(2, 0)); // a person asks in between

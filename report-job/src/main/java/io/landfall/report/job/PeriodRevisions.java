@@ -1,6 +1,9 @@
 package io.landfall.report.job;
 
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.json.Json;
@@ -43,6 +46,7 @@ final class PeriodRevisions {
      * @param contract its SHA-256
      * @param savedForm the number of the form's version; 0 for an installed form
      * @param closed whether it is of a closed period, whose revisions have numbers of their own
+     * @param reportId empty if 1.2 made it
      */
     record Revision(
             int number,
@@ -51,7 +55,8 @@ final class PeriodRevisions {
             int savedForm,
             Optional<Movements.Since> since,
             boolean closed,
-            Optional<List<OtherRows>> others) {}
+            Optional<List<OtherRows>> others,
+            Optional<String> reportId) {}
 
     private record Listed(String name, int number, long change, boolean isAutomatic, boolean isClosed) {}
 
@@ -68,6 +73,26 @@ final class PeriodRevisions {
         this.isAutomatic = request.command().orElse("").startsWith(ReportReady.AUTOMATIC);
         this.isClosed = PeriodCommands.isOfClosedPeriod(request.command());
         this.isOnChange = PeriodCommands.openPeriod(request.command()).isPresent();
+    }
+
+    /** The id of the last automatic report if no row of some days has changed since. */
+    Optional<String> current(History history, Days days) throws IOException {
+        long shown = listed().filter(Listed::isAutomatic)
+                .mapToLong(Listed::change)
+                .max()
+                .orElse(0);
+        if (shown == 0 || shown > history.state().number()) {
+            return Optional.empty();
+        }
+        for (long number = history.state().number(); number > shown; number--) {
+            Optional<Change> change = history.change(number);
+            if (change.isEmpty()
+                    || change.get().effect().slices().stream()
+                            .anyMatch(slice -> slice.span().isEmpty() || days.mayHave(slice.span()))) {
+                return Optional.empty();
+            }
+        }
+        return at(shown).flatMap(Revision::reportId);
     }
 
     /** The one before the requested one. An automatic report follows the automatic one, which its readers have got. */

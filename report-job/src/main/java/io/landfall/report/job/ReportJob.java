@@ -12,6 +12,7 @@ import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
@@ -314,13 +315,31 @@ public final class ReportJob implements AutoCloseable {
         return new Refused(new ReportFailed(reportId, request.dataset(), file, message, request.command()));
     }
 
+    /** A report reads the newest rows, so it may show the changes for which the next one of its period is asked. */
+    private Optional<ReportRecord> existing(ReportScope request, String reportId, String form) throws IOException {
+        Optional<ReportRecord> own = outbox.find(request.dataset(), ending(request, reportId), reportId)
+                .filter(made -> made.report().commandId().equals(request.command()));
+        Optional<String> period = PeriodCommands.openPeriod(request.command());
+        if (own.isPresent() || period.isEmpty()) {
+            return own;
+        }
+        Days days = Days.of(request.extent().from(), request.extent().to());
+        Optional<String> last = followed(request.dataset())
+                .read(history -> revisions(request, form).current(history, days));
+        return last.isEmpty()
+                ? Optional.empty()
+                : outbox.find(request.dataset(), ending(request, last.get()), last.get())
+                        .filter(made -> PeriodCommands.openPeriod(made.report().commandId())
+                                .equals(period));
+    }
+
     private ReportOutcome make(
             ReportScope request, String reportId, Basis basis, FormFolder form, Optional<MarkedForm> marks)
             throws IOException {
         DatasetContract contract = basis.contract();
         String ending = ending(request, reportId);
-        Optional<ReportRecord> made = outbox.find(contract.dataset(), ending, reportId);
-        if (made.isPresent() && made.get().report().commandId().equals(request.command())) {
+        Optional<ReportRecord> made = existing(request, reportId, basis.form());
+        if (made.isPresent()) {
             return new Ready(made.get().report(), made.get().madeAt());
         }
         FollowedDataset dataset = followed(contract.dataset());
@@ -402,7 +421,8 @@ public final class ReportJob implements AutoCloseable {
                         basis.saved().map(FormVersion::number).orElse(0),
                         since,
                         source.extent().isClosed(),
-                        record.others()));
+                        record.others(),
+                        Optional.of(reportId)));
             }
             outbox.record(request.dataset(), baseName(request, reportId, report.from(), report.to()), record);
             return new Ready(report, record.madeAt());

@@ -26,9 +26,13 @@ final class ReportEvents {
     private ReportEvents() {}
 
     /** The events for an outcome; none if a newer generation replaces the report. */
-    static List<StageEvent> to(ReportOutcome outcome, Instant now) {
+    static List<StageEvent> to(ReportOutcome outcome, Optional<String> command, Instant now) {
         if (outcome instanceof Ready ready) {
-            return ready(ready);
+            List<StageEvent> events = ready(ready);
+            if (!command.equals(ready.report().commandId())) {
+                command.ifPresent(id -> events.add(covered(id, now)));
+            }
+            return events;
         }
         return outcome instanceof Refused refused ? refused(refused, Outcome.REFUSED, now) : List.of();
     }
@@ -78,7 +82,7 @@ final class ReportEvents {
                 new Command(Verb.REPORT.word(), arguments, "schedule"));
     }
 
-    /** The result of a command that gives way to a newer one of its period. */
+    /** The result of a command whose changes another report of its period shows. */
     static StageEvent covered(String commandId, Instant time) {
         return result(commandId, Outcome.DONE, Message.of("report.covered"), time);
     }

@@ -234,7 +234,7 @@ public final class ReportRequestHandler {
         while (isOpen() && failed < MOST_ATTEMPTS) {
             attempts.keep(new Attempts(failed, true, state.isFailing()));
             try {
-                return Optional.of(ReportEvents.to(run(request), clock.instant()));
+                return Optional.of(ReportEvents.to(run(request), request.command(), clock.instant()));
             } catch (Throwable e) { // Spark throws checked exceptions that it doesn't declare
                 Optional<Error> fatal = ReportFailure.fatal(e);
                 if (fatal.isPresent()) {

@@ -14,6 +14,8 @@ import io.landfall.contract.message.Message;
 import io.landfall.report.ContractFolder;
 import io.landfall.report.job.ReportJob;
 import io.landfall.report.job.ReportOutcome;
+import io.landfall.report.job.ReportScope;
+import io.landfall.report.query.Extent;
 import io.landfall.report.service.ReportRequestHandler.Infrastructure;
 import io.landfall.report.service.ReportRequestHandler.Reports;
 import java.io.IOException;
@@ -58,6 +60,17 @@ class ReportRequestHandlerTest {
                 .usingRecursiveComparison()
                 .ignoringFields("coded")
                 .isEqualTo(new CommandResult("c-1", Outcome.DONE, "Climate summary is in the outbox"));
+    }
+
+    @Test
+    void answersACommandThatAnEarlierReportCovers() throws InterruptedException {
+        ReportScope earlier = new ReportScope.PeriodReport("climate-daily", Extent.ALL, "c-1");
+        desk(request -> SampleEvents.ready(earlier), DATASETS)
+                .serve(SampleEvents.command("c-2", Map.of("dataset", "climate-daily")), attempts);
+
+        assertThat(sent.events)
+                .extracting(StageEvent::id)
+                .containsExactly("climate-summary-climate-daily-begin-end-c-1-ready", "c-1-result", "c-2-result");
     }
 
     @Test
