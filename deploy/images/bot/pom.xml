@@ -39,11 +39,22 @@
       <artifactId>duckdb_jdbc</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-flink-job</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- Only the worker gets DuckDB and Hadoop's client. In the bot, the client would take memory, and replace the XML parser. -->
+      <!-- Only the worker gets the job's stages, DuckDB and Hadoop's client. In the bot, the client would take memory, and replace the XML parser. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -56,7 +67,7 @@
             </goals>
             <configuration>
               <skip>${lib.skip}</skip>
-              <includeGroupIds>org.apache.hadoop,org.duckdb</includeGroupIds>
+              <includeArtifactIds>hadoop-client-api,hadoop-client-runtime,duckdb_jdbc,landfall-flink-job</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib/worker</outputDirectory>
             </configuration>
           </execution>

@@ -12,6 +12,7 @@ import io.landfall.bot.cell.CellPages;
 import io.landfall.bot.contracts.DatasetPages;
 import io.landfall.bot.contracts.EditorPages;
 import io.landfall.bot.contracts.MessagePages;
+import io.landfall.bot.contracts.ProposalTrials;
 import io.landfall.bot.deletion.DeletionPage;
 import io.landfall.bot.figure.FigurePages;
 import io.landfall.bot.file.page.FilePages;
@@ -57,9 +58,11 @@ import java.util.List;
 final class WebFeatures {
     private final BotParts parts;
     private final OverviewPages overview;
+    private final ProposalTrials trials;
 
     WebFeatures(BotParts parts) {
         this.parts = parts;
+        this.trials = new ProposalTrials(parts.workerAnswers, parts.settings.inbox());
         this.overview = new OverviewPages(
                 parts.database,
                 parts.datasets,
@@ -104,8 +107,9 @@ final class WebFeatures {
                         parts.mails.areOn(),
                         () -> parts.userName,
                         parts.clock),
-                new DatasetPages(parts.database, parts.datasets, parts.paused, parts.hdfs, parts.webCommands, overview),
-                new EditorPages(parts.hdfs, parts.webCommands, parts.workerAnswers),
+                new DatasetPages(
+                        parts.database, parts.datasets, parts.paused, parts.hdfs, parts.webCommands, overview, trials),
+                new EditorPages(parts.hdfs, parts.webCommands, parts.workerAnswers, trials),
                 new FormulaPages(
                         parts.datasets,
                         parts.hdfs,

@@ -25,6 +25,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.preview.ProposalRequest;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -104,7 +106,7 @@ final class ProposalInTheBrowserTest {
                         .with(new Survey(
                                 "Урожай",
                                 List.of("Урожай/Заря/июнь.csv", "Урожай/Луч/июль.csv", "Урожай/Луч/июль 2.csv"),
-                                "1",
+                                UUID.randomUUID().toString(),
                                 List.of(new Survey.Remark("<i>план.pdf", Message.of("draft.description"))),
                                 List.of("Урожай - погода"),
                                 forecast,
@@ -117,9 +119,7 @@ final class ProposalInTheBrowserTest {
     @ValueSource(strings = {"en", "ru"})
     void showsWhatAProposalUnderstoodAndGivesAndChangesItThere(String language) throws Exception {
         propose(Optional.empty());
-        open(language, "/datasets/fields");
-        assertThat(answer("try")).isEqualTo(Map.of("dataset", "fields"));
-        propose(Optional.of(new Forecast(
+        Forecast forecast = new Forecast(
                 2,
                 Map.of("2026-06", 12L, "2026-07", 30L),
                 List.of(new Forecast.Figure(
@@ -129,7 +129,8 @@ final class ProposalInTheBrowserTest {
                         Map.of("2026-06", new BigDecimal("250"), "2026-07", new BigDecimal("650")))),
                 1,
                 List.of(new Survey.Remark("Луч/июль 2.csv", Message.of("text.empty"))),
-                List.of())));
+                List.of());
+        bot.worker.answer(ProposalRequest.class, any -> new ProposalRequest.Tried(Message.NONE, Optional.of(forecast)));
         open(language, "/datasets/fields");
 
         assertThat(browser.await("#forecast .all").getText()).contains("42", "900");

@@ -24,6 +24,7 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.preview.EditRequest;
 import io.landfall.engine.preview.FormulaRequest;
 import io.landfall.engine.preview.MatchRequest;
+import io.landfall.engine.preview.ProposalRequest;
 import io.landfall.engine.worker.WorkerPool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -350,6 +351,15 @@ class EditedContractsTest {
                             .after())
                     .extracting(FormulaPreview.Point::max)
                     .containsExactly(50.0, 125.0);
+            assertThat(worker.ask(new ProposalRequest(proposed.get(), Optional.empty(), job.inbox()))
+                            .forecast()
+                            .orElseThrow()
+                            .allRows())
+                    .isEqualTo(2);
+            assertThat(worker.ask(new ProposalRequest(proposed.get(), Optional.of(changes), job.inbox()))
+                            .message()
+                            .english())
+                    .contains("Half");
             assertThat(worker.ask(new MatchRequest("fruit", proposed)).english())
                     .isEqualTo("0 of 2 columns match");
             assertThatThrownBy(() -> worker.ask(new EditRequest("fruit", Optional.of("[]"))))

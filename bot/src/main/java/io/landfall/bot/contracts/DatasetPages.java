@@ -45,6 +45,7 @@ public final class DatasetPages implements WebFeature {
     private final ContractHistory history;
     private final WebCommands commands;
     private final OverviewPages overview;
+    private final ProposalTrials trials;
 
     /** Takes its parts. */
     public DatasetPages(
@@ -53,7 +54,8 @@ public final class DatasetPages implements WebFeature {
             PausedDatasets paused,
             LedgerFiles hdfs,
             WebCommands commands,
-            OverviewPages overview) {
+            OverviewPages overview,
+            ProposalTrials trials) {
         this.database = database;
         this.datasets = datasets;
         this.paused = paused;
@@ -62,6 +64,7 @@ public final class DatasetPages implements WebFeature {
         this.history = new ContractHistory(store);
         this.commands = commands;
         this.overview = overview;
+        this.trials = trials;
     }
 
     @Override
@@ -113,7 +116,7 @@ public final class DatasetPages implements WebFeature {
                     "proposal",
                     Map.of(
                             "proposed",
-                            proposed.get(),
+                            trials.withForecast(proposed.get()),
                             "form",
                             new EditorForm(new Attributes(proposed.get().document()), Pages.texts(context)),
                             "datasets",

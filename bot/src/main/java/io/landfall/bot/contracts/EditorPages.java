@@ -38,12 +38,14 @@ public final class EditorPages implements WebFeature {
     private final LedgerFiles hdfs;
     private final WebCommands commands;
     private final WorkerAnswers worker;
+    private final ProposalTrials trials;
 
-    public EditorPages(LedgerFiles hdfs, WebCommands commands, WorkerAnswers worker) {
+    public EditorPages(LedgerFiles hdfs, WebCommands commands, WorkerAnswers worker, ProposalTrials trials) {
         this.contracts = new ShownContracts(hdfs);
         this.hdfs = hdfs;
         this.commands = commands;
         this.worker = worker;
+        this.trials = trials;
     }
 
     @Override
@@ -63,15 +65,16 @@ public final class EditorPages implements WebFeature {
         Pages.show(context, "editor/page", Map.of("form", new EditorForm(values, Pages.texts(context))));
     }
 
-    /** The forecast of a proposal needs the job's stages. The job also answers what only programs send. */
+    /** The job answers what only programs send. */
     private void tryContract(Context context) throws IOException, InterruptedException {
         String dataset = ShownContracts.dataset(context);
         Request request = WebCommands.withForm(context, Verb.TRY.with(Argument.DATASET, dataset));
         commands.check(context, request);
-        if (request.problem().isPresent()
-                || request.find(Argument.PREVIEW).isPresent()
-                || contracts.proposal(dataset).isPresent()) {
+        Optional<ProposedContract> proposed = contracts.proposal(dataset);
+        if (request.problem().isPresent() || request.find(Argument.PREVIEW).isPresent()) {
             commands.answer(context, request);
+        } else if (proposed.isPresent()) {
+            commands.answer(context, trials.begin(proposed.get(), request.find(Argument.CHANGES)));
         } else {
             commands.answer(context, worker.begin(new EditRequest(dataset, request.find(Argument.CHANGES))));
         }

@@ -84,10 +84,10 @@ public final class WorkerAnswers {
     }
 
     /** Starts a request whose answer no other shares. */
-    public CompletableFuture<Message> begin(WorkerRequest<Message> request) {
+    public <A> CompletableFuture<A> begin(WorkerRequest<A> request) {
         return start(new Key(request, WebCommands.newId()))
                 .orElseGet(() -> CompletableFuture.failedFuture(new NoAnswerException(Message.of("worker.busy"))))
-                .thenApply(Message.class::cast);
+                .thenApply(request.answerType()::cast);
     }
 
     /** Empty if too many are underway. */

@@ -174,11 +174,7 @@ public final class DraftFromInbox {
                 .proposed(read.files().file(tried).path(), questions.asked(), names, moving)
                 .withEdits(before.map(ProposedContract::edits).orElse(List.of()))
                 .withAnswered(questions.answered());
-        Survey survey = survey(read, kind, draft, matches);
-        return proposed.with(survey.with(before.filter(earlier -> earlier.yaml().equals(proposed.yaml()))
-                .flatMap(ProposedContract::survey)
-                .filter(earlier -> earlier.stamp().equals(survey.stamp()))
-                .flatMap(Survey::forecast)));
+        return proposed.with(survey(read, kind, draft, matches));
     }
 
     /** Formulas may look values up in other datasets. */

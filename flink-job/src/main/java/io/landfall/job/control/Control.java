@@ -165,7 +165,7 @@ public final class Control {
                     case REINSTATE -> new ReinstateVersion(contracts, hdfs, clock);
                     case FAIL -> new FailFile(contracts, hdfs, clock);
                     case CHECK -> new CheckContract(hdfs);
-                    case TRY, MATCH -> new TryContract(contracts, hdfs, settings.inbox(), clock);
+                    case TRY, MATCH -> new TryContract(contracts, hdfs, settings.inbox());
                     case EDIT ->
                         new EditAndReadAgain(
                                 new EditContract(contracts, hdfs, settings.inbox(), clock), contracts, hdfs, each);

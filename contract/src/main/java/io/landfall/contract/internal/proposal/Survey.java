@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param stamp changes with their sizes and times
  * @param unfit the files beside them that can't be read, and those that are no tables
  * @param otherKinds the titles of the folder's other kinds of tables
- * @param forecast empty until someone asks for it
+ * @param forecast the bot adds it for the page; only 1.2 stored it
  * @param headers empty if all files have the same
  * @param matches what a person decided: normalised headers with equal values are one column, and those with different values are not
  * @param leftOver those of the paths that a deleted dataset has left in the folder

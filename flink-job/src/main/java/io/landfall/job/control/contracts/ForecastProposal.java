@@ -56,12 +56,11 @@ final class ForecastProposal {
     private static final int MAX_FILES = 1_000;
     private static final int MAX_FIGURES = 12;
 
-    /** One at a time in a process, so that several open pages cost no more than one. */
+    /** One at a time in a process, so that several commands take no more memory than one. */
     private static final Object TURN = new Object();
 
     private final Hdfs hdfs;
     private final Path inbox;
-    private final ProposedContracts proposals;
     private final long maxBytes;
 
     ForecastProposal(Hdfs hdfs, String inbox) {
@@ -71,21 +70,12 @@ final class ForecastProposal {
     ForecastProposal(Hdfs hdfs, String inbox, long maxBytes) {
         this.hdfs = hdfs;
         this.inbox = Path.of(inbox);
-        this.proposals = new ProposedContracts(hdfs);
         this.maxBytes = maxBytes;
     }
 
-    /** The forecast of a proposal. It is kept with it, unless that has changed meanwhile. */
-    Forecast of(String dataset) throws IOException, RefusedException {
+    Forecast of(ProposedContract proposed) throws IOException, RefusedException {
         synchronized (TURN) {
-            ProposedContract proposed = proposals.required(dataset);
-            Optional<Forecast> known = proposed.survey().flatMap(Survey::forecast);
-            if (known.isPresent()) {
-                return known.get();
-            }
-            Forecast forecast = calculate(proposed);
-            proposals.keep(proposed, forecast);
-            return forecast;
+            return calculate(proposed);
         }
     }
 

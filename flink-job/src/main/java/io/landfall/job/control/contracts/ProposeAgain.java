@@ -82,19 +82,20 @@ public final class ProposeAgain implements Handler {
 
     /** Replaces a proposal by one with the answers and the name that a command gives. */
     ProposedContract draft(Order order, ProposedContract before) throws IOException, RefusedException {
-        ProposedContract again = tried(order, before);
+        List<Integer> answers = order.find(Argument.ANSWERS)
+                .map(given -> Stream.of(given.split(",")).map(Integer::valueOf).toList())
+                .orElse(List.of());
+        ProposedContract again = tried(before, answers, order.find(Argument.RENAME));
         hdfs.write(Layout.draft(again.dataset()), Json.bytes(again));
         return again;
     }
 
     /** The same, but the stored proposal stays. */
-    ProposedContract tried(Order order, ProposedContract before) throws RefusedException {
-        List<Integer> answers = order.find(Argument.ANSWERS)
-                .map(given -> Stream.of(given.split(",")).map(Integer::valueOf).toList())
-                .orElse(List.of());
+    ProposedContract tried(ProposedContract before, List<Integer> answers, Optional<String> renaming)
+            throws RefusedException {
         Map<String, String> names = new TreeMap<>(before.names());
         List<List<Edit>> edits = new ArrayList<>(before.edits());
-        order.find(Argument.RENAME).map(given -> given.split("=", 2)).ifPresent(given -> {
+        renaming.map(given -> given.split("=", 2)).ifPresent(given -> {
             rename(names, given[0], given[1]);
             edits.replaceAll(each ->
                     each.stream().map(edit -> edit.renamed(given[0], given[1])).toList());

@@ -1,9 +1,6 @@
 package io.landfall.job.control.contracts;
 
-import io.landfall.contract.internal.proposal.Forecast;
-import io.landfall.contract.internal.proposal.Survey;
 import io.landfall.contract.internal.refusal.RefusedException;
-import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
@@ -20,9 +17,6 @@ import java.util.Optional;
 /** The proposed contracts, for commands. */
 final class ProposedContracts {
     private static final String JSON = ".json";
-
-    /** A forecast ends beside other commands, and must not bring back a proposal that one of them discards. */
-    private static final Object WRITING = new Object();
 
     private final Hdfs hdfs;
 
@@ -45,25 +39,8 @@ final class ProposedContracts {
         return found.get();
     }
 
-    /** Stores a forecast with its proposal, unless that has changed or is gone. */
-    void keep(ProposedContract proposed, Forecast forecast) throws IOException {
-        synchronized (WRITING) {
-            Optional<ProposedContract> now = find(proposed.dataset())
-                    .filter(other -> other.yaml().equals(proposed.yaml())
-                            && other.survey()
-                                    .map(Survey::stamp)
-                                    .equals(proposed.survey().map(Survey::stamp)))
-                    .flatMap(other -> other.survey().map(survey -> other.with(survey.with(Optional.of(forecast)))));
-            if (now.isPresent()) {
-                hdfs.write(Layout.draft(proposed.dataset()), Json.bytes(now.get()));
-            }
-        }
-    }
-
     void discard(String dataset) throws IOException {
-        synchronized (WRITING) {
-            hdfs.delete(Layout.draft(dataset));
-        }
+        hdfs.delete(Layout.draft(dataset));
     }
 
     /** Says that there is none, and which others there are. */

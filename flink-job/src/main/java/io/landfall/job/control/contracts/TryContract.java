@@ -2,42 +2,34 @@ package io.landfall.job.control.contracts;
 
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
-import io.landfall.contract.edit.ContractEditor;
-import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.formula.FormulaPreview;
-import io.landfall.contract.internal.proposal.Forecast;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
-import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.preview.EditRequest;
 import io.landfall.engine.preview.FormulaRequest;
 import io.landfall.engine.preview.MatchRequest;
+import io.landfall.engine.preview.ProposalRequest;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** {@code try} and {@code match}: carries out the requests of the bot's worker, and reports what a proposal gives. Changes no contract. */
+/** {@code try} and {@code match}: carries out the requests of the bot's worker. Changes no contract. */
 public final class TryContract implements Handler {
     private final JobContracts contracts;
     private final Hdfs hdfs;
     private final String inbox;
-    private final ProposeAgain drafting;
 
-    public TryContract(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
+    public TryContract(JobContracts contracts, Hdfs hdfs, String inbox) {
         this.contracts = contracts;
         this.hdfs = hdfs;
         this.inbox = inbox;
-        this.drafting = new ProposeAgain(hdfs, inbox, clock);
     }
 
     @Override
@@ -69,36 +61,7 @@ public final class TryContract implements Handler {
         if (proposed.isEmpty()) {
             return new EditRequest(dataset, changes).carryOut(hdfs);
         }
-        return changes.isEmpty() ? forecast(proposed.get()) : edited(order, proposed.get());
-    }
-
-    private Message edited(Order order, ProposedContract proposed) throws IOException, RefusedException {
-        List<Edit> edits = ContractChanges.edits(order, proposed.contract());
-        return Message.of("edit.preview")
-                .with("changes", EditRequest.apply(hdfs, edits, new ContractEditor(proposed.document())))
-                .with("effects", effects(drafting.tried(order, proposed.withEdit(edits))));
-    }
-
-    private Message forecast(ProposedContract proposed) throws IOException, RefusedException {
-        Forecast forecast = new ForecastProposal(hdfs, inbox).of(proposed.dataset());
-        return Message.of("draft.forecast")
-                .with("files", forecast.files())
-                .with("all", proposed.paths().size())
-                .with("rows", forecast.allRows())
-                .with("rejected", forecast.rejected())
-                .with("lacking", forecast.lacking().size());
-    }
-
-    private static Message effects(ProposedContract tried) {
-        Message rows = Message.of("command.propose.done")
-                .with("passing", tried.passing())
-                .with("rows", tried.rows());
-        return Message.of("common.lines")
-                .with(
-                        "lines",
-                        Stream.concat(
-                                        Stream.of(rows),
-                                        tried.rejects().stream().limit(3).map(RejectedLine::withPlace))
-                                .toList());
+        ProposalRequest request = new ProposalRequest(proposed.get(), changes, Path.of(inbox));
+        return new TryProposal().carryOut(request, hdfs).message();
     }
 }

@@ -67,15 +67,14 @@ class ForecastProposalTest {
 
     @Test
     void givesTheRowsAndTotalsWithoutTheFileThatWouldAsk() throws Exception {
-        Forecast forecast = new ForecastProposal(hdfs, inbox.toString()).of("arenda");
+        Forecast forecast =
+                new ForecastProposal(hdfs, inbox.toString()).of(new ProposedContracts(hdfs).required("arenda"));
 
         assertThat(forecast.files()).isEqualTo(3);
         assertThat(forecast.rows()).isEqualTo(Map.of("2026-06", 3L, "2026-07", 1L));
         assertThat(forecast.figures().get(0).total().orElseThrow())
                 .isEqualByComparingTo(BigDecimal.valueOf(5 + 7 + 8 + 30));
         assertThat(forecast.lacking()).extracting(Survey.Remark::name).containsExactly("2026-06 again.csv");
-        assertThat(new ProposedContracts(hdfs).required("arenda").survey().flatMap(Survey::forecast))
-                .isPresent();
         assertThat(hdfs.names(Layout.LEDGER)).isEmpty();
     }
 
@@ -91,7 +90,9 @@ class ForecastProposalTest {
         }
         propose("tolls", "tolls/2025-01.csv");
 
-        assertThat(new ForecastProposal(hdfs, inbox.toString()).of("tolls").amber())
+        assertThat(new ForecastProposal(hdfs, inbox.toString())
+                        .of(new ProposedContracts(hdfs).required("tolls"))
+                        .amber())
                 .extracting(Survey.Remark::name)
                 .containsExactly("2025-06.csv");
     }
@@ -116,7 +117,7 @@ class ForecastProposalTest {
                     Json.bytes(new DraftFromInbox(inbox, store).again(edited, List.of(), Map.of(), Instant.now())));
 
             assertThat(new ForecastProposal(store, inbox.toString())
-                            .of("arenda")
+                            .of(new ProposedContracts(store).required("arenda"))
                             .rows())
                     .isEqualTo(Map.of("2026-06", 2L, "2026-07", 1L));
         }
@@ -124,7 +125,8 @@ class ForecastProposalTest {
 
     @Test
     void triesOnlyTheNewestFilesOfALargeFolder() throws Exception {
-        Forecast forecast = new ForecastProposal(hdfs, inbox.toString(), JUNE.length()).of("arenda");
+        Forecast forecast = new ForecastProposal(hdfs, inbox.toString(), JUNE.length())
+                .of(new ProposedContracts(hdfs).required("arenda"));
 
         assertThat(forecast.files()).isEqualTo(1);
         assertThat(forecast.rows()).isEqualTo(Map.of("2026-07", 1L));
