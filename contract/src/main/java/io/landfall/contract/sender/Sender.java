@@ -5,6 +5,8 @@ import io.landfall.contract.text.NameSpellings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -72,9 +74,44 @@ public record Sender(
     }
 
     boolean matchesName(String path) {
+        return globs().test(comparable(path));
+    }
+
+    private Predicate<String> globs() {
+        Predicate<String> any = path -> false;
+        for (String written : files) {
+            Glob glob = Glob.of(comparable(written));
+            any = any.or(
+                    path -> glob.matches(written.contains("/") ? path : path.substring(path.lastIndexOf('/') + 1)));
+        }
+        return any;
+    }
+
+    /** Whether a path that fits both has the other's name only as a part of this one's, as West is in North-West. */
+    boolean encloses(Sender other, String path) {
+        if (!comparable(name).contains(comparable(other.name))) {
+            return false;
+        }
         String whole = comparable(path);
-        String last = whole.substring(whole.lastIndexOf('/') + 1);
-        return files.stream().anyMatch(glob -> Glob.of(comparable(glob)).matches(glob.contains("/") ? whole : last));
+        List<Integer> own = neededPlaces(whole);
+        List<Integer> theirs = other.neededPlaces(whole);
+        return !theirs.isEmpty()
+                && own.containsAll(theirs)
+                && own.size() > theirs.size()
+                // "Shop 2.03.2026" may be a file of Shop, and not of Shop 2.
+                && own.stream()
+                        .noneMatch(at -> !theirs.contains(at)
+                                && !own.contains(at + 1)
+                                && whole.substring(at).matches("\\d([.-]\\d\\d?\\D|\\d).*"));
+    }
+
+    /** The indexes of the characters without which a path would not match; none if it has the name twice. */
+    private List<Integer> neededPlaces(String path) {
+        Predicate<String> globs = globs();
+        return IntStream.range(0, path.length())
+                .filter(at -> !globs.test(path.substring(0, at) + '\0' + path.substring(at + 1)))
+                .boxed()
+                .toList();
     }
 
     /** A name in lower case, with composed letters: macOS writes «й» in file names as two characters. */

@@ -83,14 +83,17 @@ public record Senders(List<Sender> all, List<String> columns) {
         return slash >= 0 && owner(path.substring(0, slash)).isPresent() ? path.substring(slash + 1) : path;
     }
 
-    /** The sender by a file's folder, or else by its name; empty if the name fits none or several. */
+    /** The sender by a file's folder, or else by its name; empty if the name fits none, or several that it names apart. */
     public Optional<String> ofPath(String path) {
         return ofFolder(path)
                 .or(() -> {
                     List<Sender> fitting = all.stream()
                             .filter(sender -> sender.matchesName(path))
                             .toList();
-                    return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
+                    return fitting.stream()
+                            .filter(sender -> fitting.stream()
+                                    .allMatch(other -> other.equals(sender) || sender.encloses(other, path)))
+                            .findFirst();
                 })
                 .map(Sender::name);
     }

@@ -112,4 +112,28 @@ class SendersTest {
         assertThat(read("overview", "{total: tax}").overview().total()).contains("tax");
         assertThatThrownBy(() -> read("overview", "{total: day}")).hasMessageContaining("not a column with numbers");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Север май.csv,Север",
+        "Северо-Запад май.csv,Северо-Запад",
+        "2026/severo_zapad.csv,Северо-Запад",
+        "Запад.csv,Запад",
+        "Север и Северо-Запад.csv,",
+        "Север Запад.csv,",
+        "Office 1.csv,Office 1",
+        "Office 10.csv,Office 10",
+        "Office 10-2026-03.csv,Office 10",
+        "Office 100.csv,",
+        "Office 1.03.2026.csv,",
+        "Office 1 and Office 10.csv,"
+    })
+    void aNameThatIsOnlyAPartOfAnotherGivesWay(String path, String sender) {
+        Senders nested = senders("""
+    {name: Север, files: ['*север*', '*sever*']}, {name: Запад, files: '{,*[!а-я]}запад[!а-я]*'},\
+    {name: Северо-Запад, files: ['{,*[!а-я]}северо?запад[!а-я]*', '*severo?zapad*']},\
+    {name: Office, files: 'office*'}, {name: Office 1, files: '*office 1*'}, {name: Office 10, files: '*office 10*'}""");
+
+        assertThat(nested.ofPath(path)).isEqualTo(Optional.ofNullable(sender));
+    }
 }
