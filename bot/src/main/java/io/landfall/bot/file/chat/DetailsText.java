@@ -22,7 +22,10 @@ final class DetailsText {
         HtmlText text = new HtmlText(texts).text("🔎 ").name(state.file().name());
         state.took().ifPresent(took -> text.text(" · " + texts.duration(took)));
         text.line().line();
-        state.runVerdict().ifPresent(run -> text.sentence(run.note()).line().line());
+        state.runVerdict()
+                .ifPresent(run -> VerdictText.writeReasons(
+                                text.sentence(run.headline()).line(), run)
+                        .line());
         writeTimes(text, state, texts);
         state.reading()
                 .map(FileReading::lines)

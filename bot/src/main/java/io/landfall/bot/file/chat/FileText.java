@@ -238,8 +238,7 @@ public final class FileText {
         text.text(mark(state) + " ").name(state.file().name());
         run.ifPresent(found -> text.text(" · ").bold(texts.said(found.title())));
         text.line();
-        run.flatMap(found -> found.reasons().ifAny())
-                .ifPresent(reasons -> text.sentence(reasons).line());
+        run.ifPresent(found -> VerdictText.writeReasons(text, found));
         text.dataset(state.hasNoDataset() ? texts.get("no-dataset") : about.dataset());
         about.sender().ifPresent(sender -> text.text(" · ").title(sender));
         if (state.file().generation() > 1) {

@@ -1,5 +1,6 @@
 package io.landfall.bot.file.chat;
 
+import io.landfall.bot.text.HtmlText;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.contract.message.Message;
@@ -32,5 +33,13 @@ final class VerdictText {
 
     static boolean fails(RunVerdict run) {
         return run.verdict() == Verdict.FAIL;
+    }
+
+    /** A line for each reason. */
+    static HtmlText writeReasons(HtmlText text, RunVerdict run) {
+        return run.reasons().isEmpty()
+                ? text
+                : text.sentences(Message.of("common.lines").with("lines", run.eachReason()))
+                        .line();
     }
 }

@@ -59,10 +59,12 @@ class FileTextTest {
 
     @Test
     void showsTheVerdictOfARunOnceInTheFirstLine() {
-        String text = text(TestEvents.judged(FILE, new RunVerdict(Verdict.FAIL, 2, Message.text("<hot>"))));
+        String text = text(TestEvents.judged(
+                FILE,
+                new RunVerdict(Verdict.FAIL, 2, Message.all(List.of(Message.text("<hot>"), Message.text("loud"))))));
 
         assertThat(text)
-                .startsWith("🔴 <code>weather.csv</code> · <b>Verdict: fail</b>\n&lt;hot&gt;\n")
+                .startsWith("🔴 <code>weather.csv</code> · <b>Verdict: fail</b>\n&lt;hot&gt;\nloud\n")
                 .containsOnlyOnce("Verdict");
     }
 

@@ -59,6 +59,11 @@ public record RunVerdict(Verdict verdict, long exceedances, Message reasons) {
                 : reasons.ifAny().stream().toList();
     }
 
+    /** The note without its reasons. */
+    public Message headline() {
+        return verdict == Verdict.FAIL ? new RunVerdict(verdict, exceedances, Message.NONE).note() : title();
+    }
+
     /** The note: a sentence that begins with "Verdict:". */
     public Message note() {
         return switch (verdict) {
