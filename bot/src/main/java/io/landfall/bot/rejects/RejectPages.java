@@ -188,8 +188,12 @@ public final class RejectPages implements WebFeature {
         }
         String etag = etag(request.get(Argument.FILE_ID));
         try {
-            Optional<RejectedRows> rows =
-                    worker.await(context, RejectsRequest.of(request.arguments()), etag, WorkerAnswers.PAGE_TIMEOUT);
+            Optional<RejectedRows> rows = worker.await(
+                    context,
+                    RejectsRequest.of(
+                            request.arguments(), Pages.texts(context).language().equals("ru")),
+                    etag,
+                    WorkerAnswers.PAGE_TIMEOUT);
             return new Listing(rows.map(found -> RejectsView.of(found, etag)), "");
         } catch (NoAnswerException e) {
             return new Listing(Optional.empty(), Pages.texts(context).said(e.coded()));

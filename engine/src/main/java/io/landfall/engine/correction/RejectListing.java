@@ -25,6 +25,7 @@ public final class RejectListing {
     private final RejectedRecords rejects;
     private final Filter filter;
     private final long skip;
+    private final boolean isRussian;
     private final RejectGroups groups;
     private final List<RejectedRows.Row> rows = new ArrayList<>();
     private final Map<String, String> titles = new HashMap<>();
@@ -33,7 +34,8 @@ public final class RejectListing {
     private long matching;
 
     /** Lists the rows that a filter selects, without the first ones. */
-    public RejectListing(RejectedRecords rejects, Filter filter, long skip) {
+    public RejectListing(RejectedRecords rejects, Filter filter, long skip, boolean isRussian) {
+        this.isRussian = isRussian;
         this.rejects = rejects;
         this.filter = filter;
         this.skip = skip;
@@ -76,14 +78,15 @@ public final class RejectListing {
                     .forEach(column -> titles.put(column.name(), column.title()));
         }
         RejectedRow why = reject.why();
-        rows.add(new RejectedRows.Row(
-                why.row(),
-                why.line(),
-                why.coded(),
-                why.faults().stream()
-                        .map(fault -> contract.indexOf(fault.column()))
-                        .filter(column -> column >= 0)
-                        .toList(),
-                reject.texts()));
+        List<Integer> faulty = why.faults().stream()
+                .map(fault -> contract.indexOf(fault.column()))
+                .filter(column -> column >= 0)
+                .toList();
+        List<String> texts = new ArrayList<>(reject.texts());
+        // A faulty cell stays as its reason quotes it.
+        IntStream.range(0, texts.size())
+                .filter(column -> isRussian && reject.hasCell(column) && !faulty.contains(column))
+                .forEach(column -> texts.set(column, reject.cells().inRussian(column, texts.get(column))));
+        rows.add(new RejectedRows.Row(why.row(), why.line(), why.coded(), faulty, texts));
     }
 }

@@ -56,6 +56,12 @@ public final class CellCheck {
                 : text;
     }
 
+    /** A number or day as Russians write it, if {@link #spelled} makes the same text of that again. */
+    public String inRussian(int column, String text) {
+        String shown = text.replace('.', ',').replaceFirst("^(\\d{4})-(\\d\\d)-(\\d\\d)$", "$3.$2.$1");
+        return spelled(column, shown).equals(text) ? shown : text;
+    }
+
     /** What is wrong with the text when it is {@linkplain #spelled spelled} so; empty if it is valid. */
     public Optional<Message> problem(int column, String text) {
         if (!new String(text.getBytes(charset), charset).equals(text)) {

@@ -24,6 +24,7 @@ import io.landfall.engine.validation.Validation;
 import io.landfall.format.source.BytesOriginal;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ class CorrectManyRowsTest {
     }
 
     private static List<Cause> causes(RejectedRecords file) throws IOException {
-        return new RejectListing(file, Filter.ALL, 0)
+        return new RejectListing(file, Filter.ALL, 0, false)
                 .read(file.file().file(), file.contract())
                 .overview()
                 .orElseThrow()
@@ -122,7 +123,7 @@ class CorrectManyRowsTest {
         Replacement expected = new Replacement("day", ".О3.25", true, ".03.25");
 
         assertThat(causes(file).get(0).proposals()).containsExactly(new Proposal(expected, 5_000, "01.О3.25"));
-        assertThat(new RejectListing(file, Filter.ALL, 4_998)
+        assertThat(new RejectListing(file, Filter.ALL, 4_998, false)
                         .read(file.file().file(), ORDERS)
                         .rows())
                 .extracting(row -> row.line().orElseThrow())
@@ -318,5 +319,24 @@ class CorrectManyRowsTest {
     void readsTheCorrectionsOfRelease10() {
         assertThat(Json.read(Reading.utf8("{\"rows\":{\"3\":{\"a\":\"b\"}}}"), Corrections.class))
                 .isEqualTo(Corrections.NONE.with(Map.of(3L, Map.of("a", "b"))));
+    }
+
+    @Test
+    void listsValidNumbersAndDaysInRussianAndTakesThemBackSo() throws IOException {
+        DatasetContract priced = Reading.contract(COLUMNS + ", {name: price, logicalType: number}", "reading: ask");
+        RejectedRecords file = file(
+                priced,
+                "Номер;Дата;Штук;price\nА1;2025-03-21;1;2.5\n10.01;2025-03-22;1.5x;2119.82\nА3;2025-03-23;3;4.25\n"
+                        .getBytes(StandardCharsets.UTF_8));
+
+        assertThat(new RejectListing(file, Filter.ALL, 0, true)
+                        .read(file.file().file(), priced)
+                        .rows()
+                        .get(0)
+                        .texts())
+                .containsExactly("10.01", "22.03.2025", "1.5x", "2119,82");
+        RejectedRecords edited = after(file, edit(3, Optional.empty(), "price", "2119,83"));
+        assertThat(stored(after(edited, edit(3, Optional.empty(), "count", "2"))))
+                .contains("10.01|2025-03-22|2|2119.83");
     }
 }

@@ -39,7 +39,7 @@ public final class ListRejects implements Handler {
             return Answer.done(WorkbookRequest.write(hdfs, entry, language, Layout.rejectsWorkbook(dataset, fileId))
                     .summary());
         }
-        RejectedRows rows = RejectsRequest.of(order.arguments()).carryOut(hdfs);
+        RejectedRows rows = RejectsRequest.of(order.arguments(), false).carryOut(hdfs);
         hdfs.write(Layout.rejects(dataset, fileId), Json.bytes(rows));
         return Answer.done(Message.of("command.rejects")
                 .with("rows", rows.all())
