@@ -14,6 +14,7 @@ import io.landfall.contract.reading.Question;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -85,6 +86,7 @@ class HomeTest {
     void ordersDecisionsByTheirEffectAndNotByTheirAge() throws Exception {
         offices.store("a.csv", "North", "2026-01-10", 1, 1);
         ScriptedFiles files = new ScriptedFiles(offices);
+        files.waiting("costly.csv", files.stored("c.csv", "North", 9), "-50000");
         files.waiting("copy.csv", "North", files.stored("b.csv", "North", 9));
         files.failed(files.stored("broken.csv", "North", 1));
         // More new files with a bad cell than a page reads.
@@ -98,7 +100,8 @@ class HomeTest {
 
         String home = words("/");
         assertThat(home.substring(home.lastIndexOf("To decide")))
-                .containsSubsequence("copy.csv", "broken.csv", "no file for January", "7 of 100", "1 of 100");
+                .containsSubsequence(
+                        "costly.csv", "copy.csv", "broken.csv", "no file for January", "7 of 100", "1 of 100");
     }
 
     @Test
@@ -226,5 +229,25 @@ class HomeTest {
         assertThat(page("/system?q=" + URLEncoder.encode("юг (", StandardCharsets.UTF_8)))
                 .contains("Юг (2).csv", "[1]")
                 .doesNotContain("[0]");
+    }
+
+    @Test
+    void aCompanionThatWasDeclaredLateWaitsOnlyWithoutItsDataFile(@TempDir Path other) throws Exception {
+        offices.close();
+        offices = new Offices(
+                other,
+                Offices.CONTRACT
+                        + "  - {property: landfall.companions, value: {files: [{name: plan, suffix: .yaml}]}}\n");
+        offices.lone.take(TestEvents.wholeWay(TestEvents.file("may.csv")));
+        Path inbox = Files.createDirectories(other.resolve("inbox/climate-daily"));
+        for (String name : List.of("may.yaml", "june.yaml", "may.pdf")) {
+            Files.createFile(inbox.resolve(name));
+            offices.lone.take(List.of(TestEvents.waiting(TestEvents.file(name), 90, "a name that matches *.csv")));
+        }
+        assertThat(words("/")).contains("may.yaml");
+
+        offices.lone.bot.parts.waitingFiles.check();
+
+        assertThat(words("/")).contains("june.yaml", "may.pdf").doesNotContain("may.yaml");
     }
 }

@@ -20,6 +20,7 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Files of {@link Offices} in each state, with the entries, changes and events that the job writes for them. */
 final class ScriptedFiles {
@@ -61,8 +62,24 @@ final class ScriptedFiles {
 
     /** It has five rows, and waits because it repeats two of another. */
     Version waiting(String name, String sender, Version other) {
+        return waiting(name, sender, other, doubt -> doubt);
+    }
+
+    /** The same with one answer, which changes one row by an amount. */
+    Version waiting(String name, Version other, String amount) {
+        return waiting(
+                name,
+                other.sender(),
+                other,
+                doubt -> doubt.with(
+                        doubt.topic(), List.of(new Doubt.Option(Answer.UPDATE, effect(other, 0, 1, 0, amount)))));
+    }
+
+    private Version waiting(String name, String sender, Version other, UnaryOperator<Doubt> change) {
         LedgerEntry.Builder entry = entry(name, sender, 5);
-        Version version = doubting(version(entry.build()), other, "aaaaaaaaaaaa");
+        Version usual = doubting(version(entry.build()), other, "aaaaaaaaaaaa");
+        Version version =
+                usual.with(usual.decision().doubting(usual.decision().doubt().map(change)));
         Question asked = version.decision().doubt().orElseThrow().question();
         List<Question.Choice> choices = new ArrayList<>(asked.choices());
         choices.set(

@@ -9,6 +9,7 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.HeldChange;
 import io.landfall.contract.message.Message;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -43,14 +44,24 @@ public record Needs(
         List<ClosedPeriod> closed,
         Optional<OverviewTable> table) {
 
-    /** A proposal, then files that are lacking or in doubt as a whole, then those with rejected rows; each by the rows at stake. */
+    /** A proposal, then files that are lacking or in doubt as a whole, then those with rejected rows; each by the amount at stake, then by the rows. */
     public static final Comparator<FileView> BY_EFFECT = Comparator.comparing(
                     (FileView file) -> file.state() != ShownState.PROPOSED)
             .thenComparing(file -> file.state() == ShownState.PARTLY)
+            .thenComparing(Needs::amountAtStake, Comparator.reverseOrder())
             .thenComparing(Needs::rowsAtStake, Comparator.reverseOrder());
 
     /** One decision. Files share it if they wait for the same answer or proposal. */
     public record AboutFiles(FileView file, long count, Optional<ShownQuestion> asked) {}
+
+    /** The most by which an answer alters a total; 0 if that is not known. */
+    private static BigDecimal amountAtStake(FileView file) {
+        return file.known().doubt().stream()
+                .flatMap(doubt -> doubt.options().stream())
+                .flatMap(option -> option.effect().totals().stream())
+                .map(total -> total.amount().abs())
+                .reduce(BigDecimal.ZERO, BigDecimal::max);
+    }
 
     /** The most rows that an answer alters; 0 for a file that has not been read. */
     private static long rowsAtStake(FileView file) {

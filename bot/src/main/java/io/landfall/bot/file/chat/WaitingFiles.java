@@ -16,6 +16,7 @@ import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -86,6 +87,20 @@ public final class WaitingFiles {
                             .anyMatch(dataset -> !database.inTransaction(transaction ->
                                             files.generations(transaction, FileRef.idOf(dataset, path[1])))
                                     .isEmpty());
+        }
+        if (state.waitsFor(WaitReason.NAME)) {
+            // The contract may have declared it since. Its data file may have arrived long before.
+            return datasets.contract(file.dataset()).stream()
+                    .flatMap(contract -> contract.arrival().companions().stream())
+                    .filter(companion -> file.name().endsWith(companion.suffix()))
+                    .map(companion -> file.name()
+                            .substring(
+                                    0, file.name().length() - companion.suffix().length()))
+                    .anyMatch(stem -> database
+                            .inTransaction(
+                                    transaction -> files.arrivedNames(transaction, file.dataset(), stem, Instant.EPOCH))
+                            .stream()
+                            .anyMatch(data -> CompanionNames.dataStem(data).equals(stem)));
         }
         return state.waitsFor()
                         .map(Message::english)
