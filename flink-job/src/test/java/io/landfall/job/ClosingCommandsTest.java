@@ -15,6 +15,8 @@ import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Snapshots;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Unusual;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.ledger.Commits;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -156,10 +159,10 @@ class ClosingCommandsTest {
         assertThat(sales.state().closed().get(0).passed()).isZero();
     }
 
-    private static OfficeDataset withHeldFormula(String name) throws Exception {
+    private static OfficeDataset withHeldFormula(String name, String properties) throws Exception {
         String formula = "integer, customProperties: [{property: landfall.formula, value: 'DAY([day])'}]";
         OfficeDataset sales = new OfficeDataset(job, hdfs, name)
-                .apply(OfficeDataset.contract(name, ADDITIONS).replace("integer", formula));
+                .apply(OfficeDataset.contract(name, properties).replace("integer", formula));
         sales.put("a.csv", "id,day\nA,2026-03-02\n");
         sales.put("b.csv", "id,day\nB,2026-03-05\n");
         sales.done("close", "close", "period", "2026-03");
@@ -169,9 +172,11 @@ class ClosingCommandsTest {
         return sales;
     }
 
-    @Test
-    void aNewFormulaTakesOneAcceptanceAndRevisesThePeriodAfterItsLastFile() throws Exception {
-        OfficeDataset sales = withHeldFormula("formula");
+    @ParameterizedTest
+    @CsvSource({"formula,true", "unrelated,false"})
+    void aNewFormulaTakesOneAcceptanceAndRevisesThePeriodAfterItsLastFile(String name, boolean hasSeries)
+            throws Exception {
+        OfficeDataset sales = withHeldFormula(name, hasSeries ? ADDITIONS : "");
         long held = held(sales);
         assertThat(sales.rows()).isEqualTo("A=2 B=5");
 
@@ -181,7 +186,7 @@ class ClosingCommandsTest {
         assertThat(sales.state().doubted()).isEmpty();
         List<ClosedPeriod> states = new ArrayList<>();
         for (long number = held; number <= sales.state().number(); number++) {
-            new History(hdfs, "formula")
+            new History(hdfs, name)
                     .change(number)
                     .orElseThrow()
                     .closing()
@@ -196,7 +201,7 @@ class ClosingCommandsTest {
 
     @Test
     void aRefusedFormulaLeavesNothingThatWaits() throws Exception {
-        OfficeDataset sales = withHeldFormula("declined");
+        OfficeDataset sales = withHeldFormula("declined", ADDITIONS);
         List<ClosedPeriod> signed = sales.state().closed();
 
         sales.done("no", "undo", "change", held(sales));
@@ -293,5 +298,48 @@ class ClosingCommandsTest {
         assertThat(sales.rows()).isEqualTo("A=5");
         assertThat(sales.state().doubted()).isEmpty();
         assertThat(sales.state().closed().get(0).passed()).isZero();
+    }
+
+    @Test
+    void withoutASeriesOtherSettingsLeaveTheRowsOfAnEarlierFormulaAlone() throws Exception {
+        OfficeDataset sales = withHeldFormula("earlier", "");
+        sales.done("reopen", "reopen", "period", "2026-03");
+        sales.done("formula", "accept", "change", held(sales));
+        sales.done("again", "close", "period", "2026-03");
+
+        sales.done("key", "edit", "changes", Json.text(List.of(Edit.of("", Attribute.SAME_KEY, "last"))));
+        sales.done("yes", "accept", "change", held(sales));
+
+        assertThat(sales.rows()).isEqualTo("A=2 B=5");
+        assertThat(sales.state().closed().get(0).rereading()).isEmpty();
+    }
+
+    private static String[] twelveRows(String prefix, int amount) {
+        return IntStream.range(10, 22)
+                .mapToObj(day -> prefix + day + ",03-" + day + "," + (amount + day))
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void acceptingALateFileConfirmsWhatIsUnusualButReopeningDoesNot() throws Exception {
+        OfficeDataset sales = new OfficeDataset(job, hdfs, "large").apply(OfficeDataset.contract("large", ""));
+        sales.send("a.csv", twelveRows("A", 1_000));
+        sales.send("b.csv", twelveRows("B", 1_050));
+        sales.send("c.csv", twelveRows("C", 1_100));
+        sales.done("close", "close", "period", "2026-03");
+        sales.send("d.csv", twelveRows("D", 105_000));
+        sales.send("e.csv", twelveRows("E", -5));
+        Question asked = newest(sales, "d.csv").question().orElseThrow();
+        assertThat(asked.text().english()).contains("'amount' is about", "closed period");
+        assertThat(asked.recommendation()).isNegative();
+
+        sales.done("yes", "answer", "question", sales.question("d.csv"), "choice", "store");
+
+        assertThat(sales.status("d.csv")).isEqualTo(FileStatus.COUNTS);
+        assertThat(Unusual.of(newest(sales, "d.csv"))).isEmpty();
+        assertThat(sales.state().closed().get(0).revised())
+                .isEqualTo(sales.last(Kind.ANSWER).number());
+        sales.done("reopen", "reopen", "period", "2026-03");
+        assertThat(Unusual.of(newest(sales, "e.csv"))).isNotEmpty();
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.cell.CorrectedRow;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.VersionRows;
@@ -186,6 +187,11 @@ final class SampledRows implements VersionRows {
                 .filter(other -> 2 * compare(version, other, By.LABELS).mine().size()
                         > other.stored().rows())
                 .toList();
+    }
+
+    @Override
+    public List<Message> unusual(Version version) {
+        return List.of();
     }
 
     @Override

@@ -252,24 +252,26 @@ final class Doubts {
             return Optional.empty();
         }
         Effect effect = effects.of(pending, open.trial());
-        Message text = lateText(pending, pending.get(open.id()), Closing.Move.inWords(moves));
-        return Optional.of(forFolder(
-                pending,
-                open,
-                new Doubt(
-                        Topic.CLOSED,
-                        scope(open, List.of(effect), moves),
-                        absences(pending, open).stream()
-                                .findFirst()
-                                .map(reason -> Message.of("doubt.after-absence")
-                                        .with("reason", reason)
-                                        .with("question", text))
-                                .orElse(text),
-                        List.of(),
-                        true,
-                        List.of(
-                                new Doubt.Option(Answer.STORE, effect),
-                                new Doubt.Option(Answer.REFUSE, Effect.NONE)))));
+        Version version = pending.get(open.id());
+        Message question = lateText(pending, version, Closing.Move.inWords(moves));
+        Message text = absences(pending, open).stream()
+                .findFirst()
+                .map(reason ->
+                        Message.of("doubt.after-absence").with("reason", reason).with("question", question))
+                .orElse(question);
+        List<Message> unusual = rows.unusual(version);
+        Doubt doubt = new Doubt(
+                Topic.CLOSED,
+                scope(open, List.of(effect), moves),
+                unusual.isEmpty()
+                        ? text
+                        : Message.of("closing.question.unusual")
+                                .with("reasons", Message.all(unusual))
+                                .with("question", text),
+                List.of(),
+                true,
+                List.of(new Doubt.Option(Answer.STORE, effect), new Doubt.Option(Answer.REFUSE, Effect.NONE)));
+        return Optional.of(forFolder(pending, open, unusual.isEmpty() ? doubt : doubt.recommending(Optional.empty())));
     }
 
     private static Message lateText(Pending pending, Version version, Message moves) {

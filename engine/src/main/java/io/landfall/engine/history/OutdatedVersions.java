@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,11 +36,26 @@ public final class OutdatedVersions {
         this.contracts = new PinnedContracts(hdfs);
     }
 
-    /** The counting versions that a contract outdates. */
+    /** The counting versions that a contract outdates, and that are read again without a command. */
     public List<Version> under(DatasetContract contract, FileLookup files) throws IOException {
-        if (!DoubtPolicy.of(contract).rereadsStoredFiles()) {
-            return List.of();
+        if (DoubtPolicy.of(contract).rereadsStoredFiles()) {
+            return all(contract, files);
         }
+        Set<String> accepted = files.read(
+                contract.dataset(),
+                state -> state.closed().stream()
+                        .flatMap(period -> period.rereading().stream())
+                        .flatMap(open -> open.versions().stream())
+                        .collect(Collectors.toSet()));
+        return accepted.isEmpty()
+                ? List.of()
+                : all(contract, files).stream()
+                        .filter(version -> accepted.contains(version.id()))
+                        .toList();
+    }
+
+    /** All counting versions that a contract outdates. */
+    public List<Version> all(DatasetContract contract, FileLookup files) throws IOException {
         List<Version> candidates = files.read(
                 contract.dataset(),
                 state -> state.counting().stream()

@@ -4,6 +4,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.cell.CorrectedRow;
 import java.io.IOException;
 import java.util.List;
@@ -70,6 +71,9 @@ public interface VersionRows {
 
     /** The rows of a version that people corrected, and what another version has of them; empty if that can't be read. */
     Optional<List<CorrectedRow>> corrected(Version version, Version other) throws IOException;
+
+    /** Why a version looks unusual beside its neighbours. */
+    List<Message> unusual(Version version) throws IOException;
 
     /** The versions that could not be read when one was compared with them, as they were then. */
     List<Version> unreadable(Version version);

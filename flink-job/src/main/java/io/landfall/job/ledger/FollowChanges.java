@@ -48,6 +48,9 @@ final class FollowChanges {
     private final Reservations reservations;
     private final Set<String> taken = new TreeSet<>();
 
+    /** The versions whose answered question said why they look unusual. After a crash they are amber instead. */
+    private final Set<String> confirmed = new HashSet<>();
+
     /** A change with the entries of its units, by their ids. */
     record Plan(Change change, Map<String, List<LedgerEntry>> units) {}
 
@@ -125,6 +128,15 @@ final class FollowChanges {
         Set<String> paths = new TreeSet<>();
         for (Version old : change.before()) {
             Version now = after.version(old.id()).orElseThrow();
+            if (change.cause().kind() == Change.Kind.ANSWER
+                    && own.isEmpty()
+                    && now.decision().doubt().isEmpty()
+                    && old.decision()
+                            .doubt()
+                            .filter(doubt -> doubt.text().code().equals("closing.question.unusual"))
+                            .isPresent()) {
+                confirmed.add(old.id());
+            }
             boolean differs = now.status() != old.status()
                     || !now.stored().equals(old.stored())
                     || !now.path().equals(old.path())
@@ -342,7 +354,9 @@ final class FollowChanges {
                                     version.get(),
                                     Reprocessing.FOLLOWS + place.get().file().key() + " "
                                             + version.get().stored().file().key(),
-                                    entry -> ReprocessFile.Terms.of(entry, entry.corrections())));
+                                    entry -> confirmed.contains(version.get().id())
+                                            ? ReprocessFile.Terms.confirming(entry)
+                                            : ReprocessFile.Terms.of(entry, entry.corrections())));
                 }
             } catch (RefusedException e) {
                 LOG.info(

@@ -2,7 +2,9 @@ package io.landfall.job.ledger;
 
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.HeldChange;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -19,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -43,13 +46,17 @@ public final class OutdatedRows {
         this.hdfs = hdfs;
     }
 
-    /** The versions that a contract outdates, and that are processed again without a command. */
-    public List<Version> readable(String dataset, String contract) throws IOException {
+    /** The versions whose new rows are accepted with a held contract. Without a series, rows that were outdated before are kept. */
+    public List<Version> readable(String dataset, HeldChange held) throws IOException {
         KnownFiles files = new KnownFiles(hdfs);
-        DatasetContract pinned = new PinnedContracts(hdfs).of(dataset, contract);
+        PinnedContracts contracts = new PinnedContracts(hdfs);
+        DatasetContract pinned = contracts.of(dataset, held.subject());
+        Set<Version> kept = DoubtPolicy.of(pinned).rereadsStoredFiles()
+                ? Set.of()
+                : Set.copyOf(new OutdatedVersions(hdfs).all(contracts.of(dataset, held.contract()), files));
         List<Version> readable = new ArrayList<>();
-        for (Version version : new OutdatedVersions(hdfs).under(pinned, files)) {
-            if (canBeRead(files, version)) {
+        for (Version version : new OutdatedVersions(hdfs).all(pinned, files)) {
+            if (!kept.contains(version) && canBeRead(files, version)) {
                 readable.add(version);
             }
         }

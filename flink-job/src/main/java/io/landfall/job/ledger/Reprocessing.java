@@ -55,6 +55,11 @@ public record Reprocessing(Claim.Reprocess order, LedgerEntry source) {
         return order.command().startsWith(FOLLOWS);
     }
 
+    /** Whether it brings the answer that an unusual file is fine. */
+    public boolean confirms() {
+        return Unusual.FINE.equals(newAnswers().get(Unusual.questionId(source.file())));
+    }
+
     /** Gives the changes that follow from the claims of a command a reason. */
     public static void keepReason(Hdfs hdfs, String command, Message reason) throws IOException {
         new CommandLog(hdfs).keep(command, REASON, reason, Message.class);
@@ -137,8 +142,7 @@ public record Reprocessing(Claim.Reprocess order, LedgerEntry source) {
                 .ifPresent(answer -> Doubt.Answer.of(answer.getValue())
                         .ifPresent(choice -> steps.add(new Step.Reply(known.id(), answer.getKey(), choice))));
         steps.add(new Step.Reread(known.id(), fresh));
-        if (answers.getOrDefault(Unusual.questionId(source.file()), "").equals(Unusual.FINE)
-                && StateAfter.isAccepted(known)) {
+        if (confirms() && !follows() && StateAfter.isAccepted(known)) {
             steps.add(new Step.Confirm(known.id()));
         }
         if (follows() || order.wasActive() || answers.keySet().stream().anyMatch(Reprocessing::isAboutOthers)) {

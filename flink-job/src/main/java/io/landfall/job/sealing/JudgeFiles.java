@@ -105,7 +105,7 @@ final class JudgeFiles {
         }
         Map<String, FindUnusual.Verdict> verdicts = comparison.judge(manifest, contract(manifest), candidates);
         Optional<Reprocessing> following =
-                Reprocessing.of(hdfs, manifest.unit()).filter(Reprocessing::follows);
+                Reprocessing.of(hdfs, manifest.unit()).filter(again -> again.follows() && !again.confirms());
         if (following.isPresent()) { // its rows count already, and stay as usual or unusual as they were
             verdicts = Map.of(
                     manifest.unit().file().fileId(),

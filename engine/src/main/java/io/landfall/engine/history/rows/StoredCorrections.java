@@ -7,6 +7,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
 import io.landfall.engine.cell.CorrectedRow;
 import io.landfall.engine.cell.FileRecords;
 import io.landfall.engine.cell.MatchCorrections;
@@ -77,6 +78,16 @@ final class StoredCorrections {
                 | InvalidContractException e) {
             LOG.warn("the corrections of {} can't be compared with {}: {}", corrected.id(), other.id(), e.toString());
             return Optional.empty();
+        }
+    }
+
+    /** The notes of a version's entry; none if that is lost. */
+    List<Message> notes(Version version) throws IOException {
+        try {
+            return entry(version).codedNotes();
+        } catch (FileNotFoundException | BlockMissingException | UncheckedIOException e) {
+            LOG.warn("the notes of {} can't be read: {}", version.id(), e.toString());
+            return List.of();
         }
     }
 

@@ -11,6 +11,7 @@ import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Sender;
 import io.landfall.contract.sender.Senders;
@@ -173,6 +174,13 @@ public final class StoredVersionRows implements VersionRows {
     @Override
     public List<Version> resembling(Version version, List<Version> smaller) throws IOException {
         return resemblance.of(version, smaller);
+    }
+
+    @Override
+    public List<Message> unusual(Version version) throws IOException {
+        return version.stored().unusual()
+                ? corrections.notes(version).stream().filter(Unusual::isReason).toList()
+                : List.of();
     }
 
     @Override

@@ -90,7 +90,7 @@ public final class AcceptChange implements Handler {
                 return OrderedChanges.reply(done, changes.commit(order, again, () -> List.of(now)));
             }
         }
-        List<Version> outdated = new OutdatedRows(hdfs).readable(dataset, held.subject());
+        List<Version> outdated = new OutdatedRows(hdfs).readable(dataset, held);
         new ApplyContracts(hdfs, clock).accept(dataset, held.contract(), held.subject(), order.requestedBy());
         contracts.latest();
         Change.Cause cause = changes.cause(order, Change.Kind.CLOSING, done);

@@ -29,9 +29,7 @@ import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** {@code confirm}: ends the doubts of amber versions, and starts the next generation of files that look unusual, with the answer that they are fine. */
@@ -64,7 +62,7 @@ public final class ConfirmFiles implements Handler {
                 order,
                 changes.cause(order, Change.Kind.ANSWER, Message.of("comparison.fine")),
                 () -> plan.doubted().stream().map(Step.Confirm::new).toList());
-        ClaimEach.Claimed claimed = each.again(order, plan.files(), ConfirmFiles::terms);
+        ClaimEach.Claimed claimed = each.again(order, plan.files(), Terms::confirming);
         Answer answer = claimed.answer(Message.of("comparison.confirm.done")
                 .with("files", claimed.claims().size() + plan.doubted().size()));
         return new Answer(
@@ -97,11 +95,5 @@ public final class ConfirmFiles implements Handler {
         }
         return new Plan(
                 unusual.stream().limit(ChosenFiles.MOST).map(LedgerEntry::file).toList(), doubted);
-    }
-
-    private static Terms terms(LedgerEntry entry) {
-        Map<String, String> answers = new TreeMap<>(entry.allAnswers());
-        answers.put(Unusual.questionId(entry.file()), Unusual.FINE);
-        return new Terms(entry.contractSha256(), entry.corrections(), answers, Map.of(), true);
     }
 }

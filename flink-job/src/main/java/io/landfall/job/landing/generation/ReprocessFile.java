@@ -78,6 +78,13 @@ public final class ReprocessFile {
             return new Terms(contract, corrections, answers, lasting, keepsLayout, person);
         }
 
+        /** Those of an entry, with the answer that its unusual file is fine. */
+        public static Terms confirming(LedgerEntry entry) {
+            Map<String, String> answers = new TreeMap<>(entry.allAnswers());
+            answers.put(Unusual.questionId(entry.file()), Unusual.FINE);
+            return new Terms(entry.contractSha256(), entry.corrections(), answers, Map.of(), true);
+        }
+
         /** Those of an entry, but for the corrections. */
         public static Terms of(LedgerEntry entry, Optional<KeptCompanion> corrections) {
             return new Terms(entry.contractSha256(), corrections, entry.allAnswers(), Map.of(), true);
