@@ -81,7 +81,7 @@
       !{String rows = "/datasets/" + file.file().dataset() + "/rows?version=" + file.stored().key();}
       <dl class="numbers">
         <div><dt>${texts.get("read")}</dt><dd>${texts.number(file.rows().read())}</dd></div>
-        <div><dt>${texts.get("stored")}</dt><dd><a href="${file.counts() ? rows : null}">${texts.number(file.rows().stored())}</a></dd></div>
+        <div><dt>${texts.get(file.is(FileStatus.LEFT_OUT) ? "not-counted" : "stored")}</dt><dd><a href="${file.counts() ? rows : null}">${texts.number(file.rows().stored())}</a></dd></div>
         <div class="${file.rows().quarantined() > 0 ? "partly" : ""}"><dt>${texts.get("rejected")}</dt><dd><a href="${file.counts() && file.rows().quarantined() > 0 ? rows + "&show=rejected" : null}">${texts.number(file.rows().quarantined())}</a></dd></div>
         @if(file.rows().skipped() > 0)
           <div><dt>${texts.get("skipped")}</dt><dd>${texts.number(file.rows().skipped())}</dd></div>

@@ -52,6 +52,7 @@
       </form>
     @endif
   </div>
+  <p id="accepted" class="message">${texts.get("proposal.accepted")}</p>
   @if(files.isEmpty())
     <p class="empty">${texts.get(list.group() == FileGroup.ALL && list.dataset().isEmpty() ? "no-files" : "none-here")}</p>
   @else

@@ -9,11 +9,13 @@
 @import io.landfall.contract.message.Phrases
 @import io.landfall.contract.store.ProposedContract
 @import java.util.List
+@import java.util.Optional
 @param Texts texts
 @param Person person
 @param ProposedContract proposed
 @param EditorForm form
 @param List<Dataset> datasets
+@param Optional<DatasetContract> similar
 !{DatasetContract contract = form.values().contract(); var survey = proposed.survey();}
 @template.layout(texts = texts, person = person, title = contract.title(), assets = List.of("editor.js", "editor.css"), content = @`
   <div class="heading">
@@ -29,6 +31,10 @@
       @endif
     </p>
   </div>
+  @if(similar.isPresent())
+    <p id="similar" class="message senders">${texts.get("proposal.similar")}
+      <a href="/datasets/${proposed.dataset()}/match?into=${similar.get().dataset()}"><bdi>${texts.get("editor.join", similar.get().title())}</bdi></a></p>
+  @endif
   <div class="heading">
     <h2>${texts.get("proposal.rows")}@if(proposed.paths().size() > 1) <small><bdi>${proposed.source()}</bdi></small>@endif</h2>
     <a class="senders" href="/files/${SheetSource.fileOf(proposed).key()}/sheet">${texts.get("sheet.open")}</a>
@@ -81,7 +87,7 @@
     </div>
   </div>
   <div id="decision" class="bar decide senders">
-    <form id="accept" class="fields decide" data-send="/datasets/${proposed.dataset()}/accept" data-then="${proposed.source().contains("/") ? "/datasets/" + proposed.dataset() + "/files" : "/files"}"
+    <form id="accept" class="fields decide" data-send="/datasets/${proposed.dataset()}/accept" data-then="${proposed.source().contains("/") ? "/datasets/" + proposed.dataset() + "/files" : "/files"}#accepted"
       data-confirm="${proposed.answered() < proposed.questions().size() ? texts.get("proposal.open") : ""}">
       <label>${texts.get("editor.title")}<input type="text" name="title" value="${contract.title()}" required maxlength="200" autocomplete="off"></label>
       <button class="main">${texts.get("accept")}</button>

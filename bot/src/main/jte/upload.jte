@@ -9,9 +9,11 @@
 @param Datasets datasets
 @param String chosen = ""
 !{List<Dataset> offered = Stream.concat(datasets.seenBy(person).stream(), datasets.named(chosen).stream()).distinct().toList();}
-<section id="drop" class="drop" aria-label="${texts.get("upload.choose")}" data-sent="${texts.get("upload.sent")}" data-failed="${texts.get("upload.failed")}">
+<section id="drop" class="drop" aria-label="${texts.get("upload.choose")}" data-sent="${texts.get("upload.sent")}" data-failed="${texts.get("upload.failed")}"
+  data-which="${texts.get("upload.which")}" data-create="${texts.get("upload.create")}" data-cancel="${texts.get("link.same.cancel")}">
   <label hidden="${offered.isEmpty()}">${texts.get("upload.dataset")}
     <select id="dataset">
+      @if(person.seesAll() && !offered.isEmpty())<option value="?">${texts.get("upload.unchosen")}</option>@endif
       @if(person.seesAll())<option value="">${texts.get("upload.new")}</option>@endif
       @for(Dataset dataset : offered)
         <option value="${dataset.dataset()}" selected="${dataset.dataset().equals(chosen)}">${datasets.title(dataset.dataset())}</option>

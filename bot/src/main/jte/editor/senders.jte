@@ -14,5 +14,5 @@
     @template.editor.sender(texts, form, sender)
   @endfor
   <template>@template.editor.sender(texts, form, JsonNodeFactory.instance.objectNode())</template>
-  <button type="button" data-add>${texts.get("editor.sender.add")}</button>
+  <button type="button" class="plain" data-add>${texts.get("editor.sender.add")}</button>
 </div>

@@ -7,6 +7,7 @@
 <%-- One thing that a proposal says, which opens to its controls. Without a value, it says that there is none. --%>
 <details class="sentence" id="${id}">
   <summary>
+    <span class="entered" hidden>${texts.get("proposal.says." + id)} <b><bdi></bdi></b></span>
     <span>@if(value.isEmpty())${texts.get("proposal.without." + id)}@else${texts.get("proposal.says." + id)} <b><bdi>${value}</bdi></b>@endif</span>
     <small class="senders">${texts.get(value.isEmpty() ? "proposal.set" : "proposal.change")}</small>
     <small class="outdated">${texts.get("proposal.changed")}</small>

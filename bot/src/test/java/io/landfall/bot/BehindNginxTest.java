@@ -77,7 +77,11 @@ class BehindNginxTest {
                         Nginx.before(URI.create(offices.address("/")).getPort(), folder, "client_max_body_size 1k;");
                 Browser browser = Browser.start(folder.resolve("browser"), false)) {
             offices.look();
-            Map.of("/", "#notice", new LinkedOffices(offices).link("North"), "#drop .problem")
+            Map.of(
+                            "/files?dataset=" + Offices.DATASET,
+                            "#notice",
+                            new LinkedOffices(offices).link("North"),
+                            "#drop .problem")
                     .forEach((page, reason) -> {
                         browser.driver().get("http://" + nginx.address() + page);
                         browser.all("#chosen").get(0).sendKeys(file);

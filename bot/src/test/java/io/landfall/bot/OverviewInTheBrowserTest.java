@@ -254,6 +254,29 @@ class OverviewInTheBrowserTest {
     }
 
     @Test
+    void asksForTheDatasetIfNoneIsChosen() throws Exception {
+        dropAndAnswer("cancelled.csv", "Cancel");
+        dropAndAnswer(
+                "known.csv", browser.await("#dataset [value=climate-daily]").getText());
+        browser.await("#notice", "Sent");
+        open("/");
+        dropAndAnswer("other.csv", "Make a new dataset");
+        browser.await("#notice", "Sent");
+
+        assertThat(folder.resolve("inbox/climate-daily/known.csv")).exists();
+        assertThat(folder.resolve("inbox/other.csv")).exists();
+        assertThat(folder.resolve("inbox/cancelled.csv")).doesNotExist();
+        assertThat(folder.resolve("inbox/climate-daily/cancelled.csv")).doesNotExist();
+    }
+
+    private void dropAndAnswer(String name, String answer) throws IOException {
+        browser.all("#chosen")
+                .get(0)
+                .sendKeys(Files.writeString(folder.resolve(name), "day\n").toString());
+        browser.click("dialog[open] button", answer);
+    }
+
+    @Test
     void uploadsForAChosenSenderAndMovesAStrayFile() throws Exception {
         browser.await("#dataset [value=climate-daily]").click();
         browser.await("#senders-of-climate-daily option", "Юг").click();

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.support.ui.Select;
 
 /** Clicks through the page of a proposal, and checks the commands that it sends. */
@@ -169,6 +170,10 @@ final class ProposalInTheBrowserTest {
         click("#expected summary");
         choose("[data-member=every]", "month");
         browser.await("#accept [name=title]").sendKeys(" района");
+        assertThat(browser.await("#senders summary").getText()).contains("Заря, Луч, Нива, Колос");
+        assertThat(browser.await("#expected summary").getText())
+                .contains("каждый месяц")
+                .doesNotContain("не задан");
         assertThat(PageFit.problems(browser, "proposal-changed")).isEmpty();
 
         click("#accept button");
@@ -180,7 +185,8 @@ final class ProposalInTheBrowserTest {
         assertThat(saved.contract().senders().names()).containsExactly("Заря", "Луч", "Нива", "Колос");
         assertThat(saved.of(Attribute.EXPECTED).to().path("every").asText()).isEqualTo("month");
         assertThat(answer("accept")).containsEntry("title", "Урожай полей района");
-        browser.await("body:not(:has(#accept))");
+        browser.await("#accepted", "Набор данных принят");
+        assertThat(browser.all(".empty")).noneMatch(WebElement::isDisplayed);
     }
 
     @ParameterizedTest

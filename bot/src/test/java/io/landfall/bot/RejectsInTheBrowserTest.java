@@ -292,6 +292,7 @@ final class RejectsInTheBrowserTest {
                 .containsEntry("fileId", OTHER.fileId())
                 .containsEntry("cells", cells.formatted("6"));
         browser.await("#file-" + OTHER.fileId() + " [inert]");
+        assertThat(browser.await("#notice").getText()).hasLineCount(2);
 
         isMended = true;
         bot.take(TestEvents.wholeWay(new FileRef(FILE.dataset(), FILE.fileId(), 2, FILE.name())));

@@ -111,19 +111,7 @@ public final class DatasetPages implements WebFeature {
         String dataset = dataset(context);
         Optional<ProposedContract> proposed = new ShownContracts(hdfs).proposal(dataset);
         if (proposed.isPresent()) {
-            Pages.show(
-                    context,
-                    "proposal",
-                    Map.of(
-                            "proposed",
-                            trials.withForecast(proposed.get()),
-                            "form",
-                            new EditorForm(new Attributes(proposed.get().document()), Pages.texts(context)),
-                            "datasets",
-                            Visitors.of(context).seesAll()
-                                    ? likeliestFirst(
-                                            Visitors.of(context), proposed.get().contract())
-                                    : List.of()));
+            showProposal(context, trials.withForecast(proposed.get()));
             return;
         }
         ContractSet now = store.current().orElseThrow(() -> new NotFoundResponse(dataset));
@@ -153,6 +141,21 @@ public final class DatasetPages implements WebFeature {
                         context.queryParam("saved") != null,
                         "paused",
                         isPaused(dataset)));
+    }
+
+    private void showProposal(Context context, ProposedContract proposed) {
+        Person person = Visitors.of(context);
+        DatasetContract contract = proposed.contract();
+        List<EventData.Dataset> others = person.seesAll() ? likeliestFirst(person, contract) : List.of();
+        Optional<DatasetContract> similar = others.stream()
+                .flatMap(other -> datasets.contract(other.dataset()).stream())
+                .filter(other -> Matching.isSimilar(contract, other))
+                .findFirst();
+        EditorForm form = new EditorForm(new Attributes(proposed.document()), Pages.texts(context));
+        Pages.show(
+                context,
+                "proposal",
+                Map.of("proposed", proposed, "form", form, "datasets", others, "similar", similar));
     }
 
     private List<EventData.Dataset> likeliestFirst(Person person, DatasetContract proposed) {

@@ -65,6 +65,12 @@ public record Matching(
                 .count();
     }
 
+    /** Whether three quarters of the columns are alike, so that the files may belong to that dataset. */
+    static boolean isSimilar(DatasetContract proposed, DatasetContract dataset) {
+        int columns = Math.max(proposed.columns().size(), dataset.columns().size());
+        return 4 * likeness(proposed, dataset) >= 3L * Math.min(columns, MAX_COMPARED);
+    }
+
     /** Some values of a column of the file. */
     public String inFile(Column column, Texts texts) {
         return examples(proposal.sample(), column, texts);

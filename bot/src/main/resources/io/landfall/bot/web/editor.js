@@ -198,6 +198,20 @@
     });
   }
 
+  /** What was entered, for the sentences that would otherwise still say that there is none. */
+  const ENTERED = {
+    key: (sentence) => all(":checked", sentence).map((box) => box.parentElement.textContent),
+    senders: (sentence) => senders(sentence).map(({ name }) => name),
+    expected: (sentence) => all("[data-member=every] :checked", sentence).map((option) => option.text),
+  };
+
+  function showSentence(sentence) {
+    const isEdited = sentence.classList.toggle("changed", all("[data-set]", sentence).some(isChanged));
+    const words = (isEdited && ENTERED[sentence.id]?.(sentence).filter(Boolean).join(", ")) || "";
+    sentence.querySelector(".entered").hidden = !words;
+    sentence.querySelector(".entered bdi").textContent = words;
+  }
+
   /** Only what was checked can be saved. */
   function needsCheck() {
     preview.hidden = true;
@@ -206,7 +220,7 @@
     times.forEach((control) => { control.parentElement.hidden = control.disabled = !every.value; });
     if (isProposal) {
       document.getElementById("unsaved").hidden = changes() === "[]";
-      all(".sentence").forEach((sentence) => sentence.classList.toggle("changed", all("[data-set]", sentence).some(isChanged)));
+      all(".sentence").forEach(showSentence);
       return;
     }
     check.hidden = false;

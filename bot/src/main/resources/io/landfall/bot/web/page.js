@@ -5,7 +5,7 @@ const notice = document.getElementById("notice");
 let noticeTimer;
 
 function tell(text, bad) {
-  clearTimeout(noticeTimer);
+  clearInterval(noticeTimer);
   notice.textContent = text;
   notice.className = bad ? "bad" : "";
   notice.hidden = !text;
@@ -199,9 +199,9 @@ async function command(address, body, show = tell) {
 async function send(source, controls, address, body) {
   const focused = document.activeElement;
   controls.forEach((control) => { control.disabled = true; });
-  sending.add(source);
+  [source, ...controls].forEach((each) => sending.add(each));
   const isDone = await command(address, body);
-  sending.delete(source);
+  [source, ...controls].forEach((each) => sending.delete(each));
   controls.forEach((control) => { control.disabled = false; });
   if (isDone) {
     controls.forEach((control) => edited.delete(control));
@@ -233,7 +233,8 @@ document.addEventListener("click", async (event) => {
   if (button.dataset.confirm && !confirm(button.dataset.confirm)) {
     return;
   }
-  await send(button, [button], button.dataset.post, body);
+  const rivals = button.closest(".answers")?.querySelectorAll("button:enabled") ?? []; // a question takes one answer
+  await send(button, [button, ...rivals], button.dataset.post, body);
 });
 
 /** Another language is shown on the same page. */
@@ -262,19 +263,35 @@ document.addEventListener("change", (event) => {
   }
 });
 
-/** Asks what to do with a file whose name is in use. Returns "keep", "replace" or "cancel". */
-function chooseForSameName(words) {
+/** Asks with a button for each pair of value and label. Returns the value, or undefined after a cancel. */
+function askInDialog(question, answers, cancel) {
   const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
-  const dialog = make("dialog", { className: "same-name", ariaLabel: words.question });
+  const dialog = make("dialog", { className: "upload-question", ariaLabel: question });
   const form = make("form", { method: "dialog" });
-  form.append(...["keep", "replace", "cancel"].map((value) => make("button", { value, textContent: words[value] })));
-  dialog.append(make("p", { textContent: words.question }), form);
+  form.append(...answers.map(([, label], place) => make("button", { value: place, textContent: label })));
+  form.append(make("button", { className: "quiet", textContent: cancel }));
+  dialog.append(make("p", { textContent: question }), form);
   document.body.append(dialog);
   dialog.showModal();
   return new Promise((chosen) => dialog.addEventListener("close", () => {
     dialog.remove();
-    chosen(dialog.returnValue || "cancel");
+    chosen(answers[dialog.returnValue]?.[0]);
   }));
+}
+
+/** Asks what to do with a file whose name is in use. Returns "keep", "replace" or "cancel". */
+async function chooseForSameName({ question, keep, replace, cancel }) {
+  return await askInDialog(question, Object.entries({ keep, replace }), cancel) ?? "cancel";
+}
+
+/** The dataset of an upload: "" for a new one, undefined after a cancel. Asks if none is selected. */
+async function chooseDataset(texts) {
+  const list = document.getElementById("dataset");
+  if (list.value !== "?") {
+    return list.value;
+  }
+  const existing = [...list.options].filter(({ value }) => value && value !== "?").map(({ value, text }) => [value, text]);
+  return askInDialog(texts.which, [...existing, ["", texts.create]], texts.cancel);
 }
 
 /** The folders of files that were dropped. A file that was chosen in a folder has its own path. */
@@ -324,15 +341,19 @@ async function sendFiles(files, address, sender, texts) {
     }
   }
   tell(sent ? texts.sent : "");
-  // It would cover the files that it announces.
-  noticeTimer = setTimeout(() => tell(""), 10_000);
+  // It would cover the files that it announces. Before the very first file appears, nothing else shows that it was sent.
+  noticeTimer = setInterval(() => document.querySelector(".invitation") || tell(""), 10_000);
 }
 
 /** A sender is chosen for one upload only: the next file is mostly another one's. */
-function upload(files) {
-  const dataset = document.getElementById("dataset").value;
-  const sender = document.querySelector(`#senders-of-${dataset} select`);
-  sendFiles([...files], dataset ? `/inbox/${dataset}` : "/inbox", sender?.value, document.getElementById("drop").dataset);
+async function upload([...files]) {
+  const texts = document.getElementById("drop").dataset;
+  const dataset = files.length > 0 ? await chooseDataset(texts) : undefined;
+  if (dataset === undefined) {
+    return;
+  }
+  const sender = document.querySelector(`#senders-of-${dataset}:not([hidden]) select`);
+  sendFiles(files, dataset ? `/inbox/${dataset}` : "/inbox", sender?.value, texts);
   if (sender) {
     sender.value = "";
   }

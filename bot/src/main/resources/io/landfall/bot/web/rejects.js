@@ -29,11 +29,14 @@
   const saveAll = async () => {
     isSaving = true;
     markChanges();
+    const results = [];
     for (const form of document.querySelectorAll(CHANGED_FORMS)) {
       if (!await send(form, [...form.elements], form.dataset.send, new URLSearchParams(new FormData(form)))) {
         form.querySelector(".changed")?.focus();
         break;
       }
+      results.push(document.getElementById("notice").textContent);
+      tell(results.join("\n"));
     }
     isSaving = false;
     markChanges();

@@ -37,6 +37,7 @@ final class BuilderTrial {
         browser.driver().get(page.toString());
         click(".languages [lang=en]", "EN");
         browser.await("html[lang=en] #drop");
+        PageTrial.chooseNewDataset(browser);
         // Row n has the amount 10 n + 0.25. Even rows are tea, and the first ten are of April.
         choose(
                 "#chosen",

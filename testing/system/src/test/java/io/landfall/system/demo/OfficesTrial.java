@@ -56,6 +56,7 @@ final class OfficesTrial {
     }
 
     private void acceptTheFirstFile() throws IOException {
+        PageTrial.chooseNewDataset(browser);
         send("Центр апрель.csv", table("Ц", 4, 40), "UTF-8");
         browser.await("#needs .proposed", "Центр апрель")
                 .findElement(By.cssSelector(".remedies a"))

@@ -52,6 +52,7 @@ final class PageTrial {
         browser.driver().get(page.toString());
         browser.await(".languages [lang=" + language + "]").click();
         browser.await("html[lang=" + language + "]");
+        chooseNewDataset(browser);
         browser.driver().findElement(By.id("chosen")).sendKeys(file.toString());
 
         browser.driver().get(browser.awaitLink("#needs .proposed", name, "a"));
@@ -82,6 +83,12 @@ final class PageTrial {
         browser.driver().get(page.resolve("/reports").toString());
         URI report = URI.create(browser.awaitLink("tr", name.replace(" 2026", ""), "a[href$='/pdf']"));
         assertThat(download(report)).startsWith("%PDF");
+    }
+
+    /** Uses a script, since the list is hidden while the system has no dataset. */
+    static void chooseNewDataset(Browser browser) {
+        browser.await("#drop");
+        browser.driver().executeScript("document.getElementById('dataset').value = ''");
     }
 
     private static String download(URI address) throws IOException, InterruptedException {

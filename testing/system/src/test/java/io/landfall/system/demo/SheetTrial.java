@@ -104,6 +104,9 @@ final class SheetTrial {
 
     private void send(String from, String name, String text) throws IOException {
         browser.driver().get(page.resolve(from).toString());
+        if (from.equals("/")) {
+            PageTrial.chooseNewDataset(browser);
+        }
         browser.driver()
                 .findElement(By.id("chosen"))
                 .sendKeys(Files.writeString(folder.resolve(name), text).toString());
