@@ -125,6 +125,26 @@ class BacklogTest {
         }
     }
 
+    @Test
+    void asksNeitherForFilesThatMayBeOnTheirWayNorForASecondAcceptance() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            offices.store("a.csv", "North", "2026-01-10", 1, 1);
+            offices.look();
+            take(offices.lone, FILES.subList(0, 12), file -> List.of(TestEvents.arrived(file)));
+            take(
+                    offices.lone,
+                    FILES.subList(12, 14),
+                    file -> List.of(TestEvents.waiting(
+                            file, 0, EventData.FileArrived.PROPOSED + file.dataset() + "' takes it")));
+            assertThat(offices.ask("GET", "/", "").body())
+                    .contains("files done")
+                    .doesNotContain("To decide");
+
+            commit(offices.lone, FILES.subList(0, 12));
+            assertThat(offices.ask("GET", "/", "").body()).contains("To decide: 2", "no file for January 2026");
+        }
+    }
+
     /** Without events, and without an update of the lists of files. */
     private static void commit(LoneBot bot, List<FileRef> files) throws Exception {
         for (FileRef file : files) {

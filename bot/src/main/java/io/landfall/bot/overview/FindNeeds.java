@@ -4,6 +4,7 @@ import io.landfall.bot.database.Transaction;
 import io.landfall.bot.dataset.Datasets;
 import io.landfall.bot.dataset.Histories;
 import io.landfall.bot.file.Attention;
+import io.landfall.bot.file.DigestFiles;
 import io.landfall.bot.file.FileView;
 import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.file.ShownState;
@@ -11,6 +12,7 @@ import io.landfall.bot.question.OpenQuestions;
 import io.landfall.bot.schedule.MissingFiles;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.reading.Question;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,11 +45,20 @@ public final class FindNeeds {
     Needs of(Transaction transaction, String dataset, Optional<OverviewTable> table) {
         List<String> senders = datasets.senders(dataset).names();
         int count = attention.count(transaction, dataset);
+        List<Needs.AboutFiles> files = new ArrayList<>();
+        for (Needs.AboutFiles each : count == 0 ? List.<Needs.AboutFiles>of() : files(transaction, dataset)) {
+            if (each.file().state() == ShownState.PROPOSED
+                    && datasets.contract(dataset).isPresent()) {
+                count -= Math.toIntExact(each.count()); // Accepted already; the job has not come to these files yet.
+            } else {
+                files.add(each);
+            }
+        }
         return new Needs(
                 dataset,
                 datasets.title(dataset),
                 senders,
-                count == 0 ? List.of() : files(transaction, dataset),
+                files,
                 count,
                 attention.undecided(transaction, dataset, MAX_LISTED),
                 senders.isEmpty() ? List.of() : attention.withoutSender(transaction, dataset, MAX_LISTED),
@@ -56,6 +67,8 @@ public final class FindNeeds {
                         .orElse(Map.of()),
                 histories.read(dataset, DatasetState::held).orElse(List.of()),
                 histories.read(dataset, DatasetState::closed).orElse(List.of()),
+                !DigestFiles.inProgress(transaction, dataset::equals, histories::hasSeen)
+                        .isEmpty(),
                 table);
     }
 

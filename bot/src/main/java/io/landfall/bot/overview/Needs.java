@@ -29,6 +29,7 @@ import java.util.Optional;
  * @param incomplete which files are missing that the contract expects by name, by the first days of their periods
  * @param held the changes of closed periods that wait for acceptance
  * @param closed the closed periods
+ * @param hasBacklog whether many files are on their way, which may be those that seem to be missing
  * @param table its totals, which say who has delivered
  */
 public record Needs(
@@ -42,6 +43,7 @@ public record Needs(
         Map<LocalDate, Message> incomplete,
         List<HeldChange> held,
         List<ClosedPeriod> closed,
+        boolean hasBacklog,
         Optional<OverviewTable> table) {
 
     /** A proposal, then files that are lacking or in doubt as a whole, then those with rejected rows; each by the amount at stake, then by the rows. */
@@ -78,8 +80,9 @@ public record Needs(
     /** The senders who have missed a deadline. */
     public List<String> late() {
         return senders.stream()
-                .filter(sender ->
-                        table.isPresent() && !table.get().grid().missing(sender).isEmpty())
+                .filter(sender -> !hasBacklog
+                        && table.isPresent()
+                        && !table.get().grid().missing(sender).isEmpty())
                 .toList();
     }
 
