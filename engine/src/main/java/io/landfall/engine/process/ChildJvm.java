@@ -89,7 +89,7 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
 
     Outcome await(BooleanSupplier isDone, Duration limit, Duration standstill) throws InterruptedException {
         long earliestEnd = System.nanoTime() + limit.toNanos();
-        Duration before = process.info().totalCpuDuration().orElse(Duration.ZERO);
+        Duration before = work();
         while (!isDone.getAsBoolean()) {
             if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 return Outcome.EXITED;
@@ -106,6 +106,11 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
             }
         }
         return Outcome.DONE;
+    }
+
+    /** Its processor time so far; zero once it has ended. */
+    public Duration work() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     /** The first lines of its output. */

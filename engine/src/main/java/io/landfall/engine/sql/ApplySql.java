@@ -32,8 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,9 +145,9 @@ public final class ApplySql implements AutoCloseable {
      *
      * @param number of the parts that are written
      * @param seen takes each row that the SQL rejects
-     * @throws PreemptedException if {@code isPreempted} holds while the SQL runs
+     * @throws PreemptedException if {@code isPreempted} holds for the processor time that the SQL has taken
      */
-    public FileResult apply(TypedFile file, int number, Consumer<RejectedRow> seen, BooleanSupplier isPreempted)
+    public FileResult apply(TypedFile file, int number, Consumer<RejectedRow> seen, Predicate<Duration> isPreempted)
             throws IOException, InterruptedException {
         if (file.parts().isEmpty() && !file.hasLimits()) {
             return file.result();

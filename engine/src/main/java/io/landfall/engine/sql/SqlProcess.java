@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,11 +91,11 @@ final class SqlProcess implements AutoCloseable {
      * @return the answer; if the process died or had to be killed each time, it says so
      */
     SqlAnswer run(Path folder, SqlRequest request) throws IOException, InterruptedException {
-        return run(folder, request, () -> false);
+        return run(folder, request, work -> false);
     }
 
-    /** The same, but kills the process and throws {@link PreemptedException} as soon as a condition holds. */
-    SqlAnswer run(Path folder, SqlRequest request, BooleanSupplier isPreempted)
+    /** The same, but kills the process and throws {@link PreemptedException} as soon as its processor time meets a condition. */
+    SqlAnswer run(Path folder, SqlRequest request, Predicate<Duration> isPreempted)
             throws IOException, InterruptedException {
         Files.write(folder.resolve(REQUEST), Json.bytes(request));
         String dataset = request.file().dataset();
@@ -168,19 +169,20 @@ final class SqlProcess implements AutoCloseable {
     /** What a process has answered, or else how it ended. */
     private record Attempt(SqlAnswer answer, boolean isAnswered) {}
 
-    private Attempt attempt(ChildJvm child, Path folder, String dataset, BooleanSupplier isPreempted)
+    private Attempt attempt(ChildJvm child, Path folder, String dataset, Predicate<Duration> isPreempted)
             throws IOException, InterruptedException {
         boolean isKept = false;
         try {
             Files.deleteIfExists(folder.resolve(ANSWER));
             FolderTree.remove(Files.createDirectories(folder.resolve(OUT)));
-            long begin = System.nanoTime();
-            Optional<Message> failure = awaitAnswer(child, folder, isPreempted);
+            Duration before = child.work();
+            Optional<Message> failure = awaitAnswer(
+                    child, folder, () -> isPreempted.test(child.work().minus(before)));
             if (failure.isPresent()) {
                 return new Attempt(SqlAnswer.of(Mistake.general(failure.get())), false);
             }
             SqlAnswer answer = Json.read(Files.readAllBytes(folder.resolve(ANSWER)), SqlAnswer.class);
-            isKept = answer.mistakes().isEmpty() && System.nanoTime() - begin < MAX_WORK_BEFORE_REUSE.toNanos();
+            isKept = answer.mistakes().isEmpty() && child.work().minus(before).compareTo(MAX_WORK_BEFORE_REUSE) < 0;
             if (isKept) {
                 replaceUsed(new Used(dataset, child));
             }

@@ -3,7 +3,6 @@ package io.landfall.engine.sql;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /**
  * Shares two slots among the SQL of all datasets; each may take the memory that the settings allow. If both run long and other
@@ -13,14 +12,8 @@ public final class SqlSlots {
     private static final int SLOTS = 2;
     private static final Duration SLOW = Duration.ofSeconds(10);
 
-    private final LongSupplier nanoTime;
     private final List<Slot> waiting = new ArrayList<>();
     private final List<Slot> running = new ArrayList<>();
-
-    /** Takes a clock like {@link System#nanoTime}. */
-    public SqlSlots(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
-    }
 
     /** Joins the queue, with new work or with work that was preempted. */
     public synchronized Slot request(boolean isRepeated) {
@@ -35,7 +28,6 @@ public final class SqlSlots {
             if (running.size() < SLOTS && !(slot.isRepeated && running.stream().anyMatch(other -> other.isRepeated))) {
                 waiting.remove(slot);
                 running.add(slot);
-                slot.begin = nanoTime.getAsLong();
             }
         }
         notifyAll();
@@ -44,7 +36,6 @@ public final class SqlSlots {
     /** A place in the queue, and then the right to run. */
     public final class Slot implements AutoCloseable {
         private final boolean isRepeated;
-        private long begin;
 
         private Slot(boolean isRepeated) {
             this.isRepeated = isRepeated;
@@ -65,14 +56,14 @@ public final class SqlSlots {
             }
         }
 
-        /** Whether its work must end now. Of two, that is the later one, which loses less. */
-        public boolean isPreempted() {
+        /** Whether its work must end after so much processor time. Of two, that is the later one, which loses less. */
+        public boolean isPreempted(Duration work) {
             synchronized (SqlSlots.this) {
                 List<Slot> candidates =
                         running.stream().filter(slot -> !slot.isRepeated).toList();
                 return !candidates.isEmpty()
                         && equals(candidates.get(candidates.size() - 1))
-                        && nanoTime.getAsLong() - begin > SLOW.toNanos()
+                        && work.compareTo(SLOW) > 0
                         && waiting.stream().anyMatch(slot -> !slot.isRepeated);
             }
         }

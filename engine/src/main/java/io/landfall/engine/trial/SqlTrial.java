@@ -87,7 +87,7 @@ final class SqlTrial {
                     typed(contract, file, landed, corrections, files, typed));
             FileResult result;
             try (ApplySql apply = new ApplySql(files, store, MEMORY, TIME)) {
-                result = apply.apply(rows, 1, rejects, () -> false);
+                result = apply.apply(rows, 1, rejects, work -> false);
             }
             Optional<Failure> failure = result.failure();
             if (failure.isPresent()) {

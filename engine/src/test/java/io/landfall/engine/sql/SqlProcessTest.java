@@ -119,7 +119,7 @@ class SqlProcessTest {
         String endless = "CREATE VIEW checks AS SELECT sum(i) < 0 AS never FROM range(10000000000000) AS r(i)";
         SqlRequest request = request(new ContractSql(endless, List.of()), false);
         try (SqlProcess process = new SqlProcess(MEMORY, Duration.ofSeconds(20))) {
-            assertThatThrownBy(() -> process.run(folder, request, () -> true)).isInstanceOf(PreemptedException.class);
+            assertThatThrownBy(() -> process.run(folder, request, work -> true)).isInstanceOf(PreemptedException.class);
         }
     }
 

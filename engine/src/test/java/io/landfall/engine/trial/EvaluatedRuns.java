@@ -43,7 +43,7 @@ public final class EvaluatedRuns implements AutoCloseable {
     }
 
     public Run of(DatasetContract contract, String text) throws IOException, InterruptedException {
-        FileResult result = sql.apply(typed(contract, text), 1, rejected -> {}, () -> false);
+        FileResult result = sql.apply(typed(contract, text), 1, rejected -> {}, work -> false);
         assertThat(result.failure()).isEmpty();
         List<Part> parts = result.ranges().stream()
                 .flatMap(range -> range.parts().stream())

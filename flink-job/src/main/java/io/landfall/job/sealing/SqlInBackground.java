@@ -38,7 +38,7 @@ final class SqlInBackground implements AutoCloseable {
     private final Hdfs hdfs;
     private final ApplySql sql;
     private final Map<String, ExecutorService> threads = new HashMap<>();
-    private final SqlSlots slots = new SqlSlots(System::nanoTime);
+    private final SqlSlots slots = new SqlSlots();
     private final Map<String, Future<Map<String, FileResult>>> going = new HashMap<>();
 
     SqlInBackground(Hdfs hdfs, JobSettings settings) {
