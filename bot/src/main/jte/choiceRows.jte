@@ -14,7 +14,7 @@
         @for(List<String> row : choice.rows())
           <tr>@for(int i = 0; i < row.size(); i++)
             !{String header = i < choice.columns().size() ? choice.columns().get(i) : ""; String[] both = row.get(i).split(" → ", -1);}
-            <td>@if(isDifference && both.length == 2)<del><bdi>${textColumns.cell(header, both[0], texts)}</bdi></del> <ins><bdi>${textColumns.cell(header, both[1], texts)}</bdi></ins>@else<bdi>${textColumns.cell(header, row.get(i), texts)}</bdi>@endif</td>
+            <td>@if(isDifference && both.length == 2)<del><bdi>${textColumns.changed(header, both[0], both[1], texts)}</bdi></del> <ins><bdi>${textColumns.changed(header, both[1], both[0], texts)}</bdi></ins>@else<bdi>${textColumns.cell(header, row.get(i), texts)}</bdi>@endif</td>
           @endfor</tr>
         @endfor
       </tbody>

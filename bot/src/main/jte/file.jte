@@ -51,7 +51,8 @@
     <p class="message">${remark}</p>
   @endif
   @if(successor.isPresent())
-    <p class="message"><a href="/files/${successor.get().file().key()}">${texts.get("successor", successor.get().file().generation())}</a></p>
+    <p class="message"><a href="/files/${successor.get().file().key()}">${texts.get("successor", successor.get().file().generation())}</a>
+      <span class="${successor.get().state().word()}"><span class="state">${successor.get().label(texts)}</span></span></p>
   @endif
   @if(successor.isEmpty() && file.is(FileStatus.REPLACED, FileStatus.LEFT_OUT, FileStatus.COPY_OF_WITHDRAWN))
     <p class="message">${texts.get("version.not-counting")}</p>
@@ -93,6 +94,17 @@
     @endif
     @if(file.known().hasSheet() && asked.filter(question -> !question.isDoubt()).isEmpty())
       @template.sheet.offer(texts, file.file(), "file")
+    @endif
+    @if(!file.notes().isEmpty())
+      <h2>${texts.get("notes")}</h2>
+      <ul>
+        @for(var note : file.notes())
+          <li>${texts.said(note)}</li>
+        @endfor
+      </ul>
+      @if(successor.isEmpty() && file.notes().stream().anyMatch(note -> note.code().startsWith("correction.note.")))
+        <p><a href="/rejects/${file.file().dataset()}/${file.file().fileId()}">${texts.get("rejects.made")}</a></p>
+      @endif
     @endif
   `;}
   @if(!isCharted)${reading}@endif
@@ -140,17 +152,6 @@
       <h2>${texts.get("rows.first")}</h2>
       <p><a href="/rows/${file.file().dataset()}/${file.stored().fileId()}/${file.stored().generation()}">${texts.get("show")}</a></p>
     </section>
-  @endif
-  @if(!file.notes().isEmpty())
-    <h2>${texts.get("notes")}</h2>
-    <ul>
-      @for(var note : file.notes())
-        <li>${texts.said(note)}</li>
-      @endfor
-    </ul>
-    @if(successor.isEmpty() && file.notes().stream().anyMatch(note -> note.code().startsWith("correction.note.")))
-      <p><a href="/rejects/${file.file().dataset()}/${file.file().fileId()}">${texts.get("rejects.made")}</a></p>
-    @endif
   @endif
   @if(generations.size() > 1 || file.known().kept().isPresent())
     @template.versions(texts = texts, file = file, generations = generations)

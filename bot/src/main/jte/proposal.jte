@@ -42,7 +42,7 @@
   @template.table(texts = texts, sample = proposed.sample(), titles = contract::titleOf, isFraction = contract.reading()::isFraction, isBrief = true)
   <div class="survey" data-proposal="${contract.sha256()}">
     <div id="gives-rows">
-      @if(survey.isPresent())@template.editor.forecast(texts, contract, survey.get())@endif
+      @if(survey.isPresent())@template.editor.forecast(texts, contract, survey.get(), form.isRecording())@endif
       @if(!proposed.rejects().isEmpty())
         <details id="rejected"><summary>${texts.get("proposal.rejects")}@if(proposed.paths().size() > 1) <small><bdi>${proposed.source()}</bdi></small>@endif</summary>
           <ul>

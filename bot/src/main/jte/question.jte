@@ -20,10 +20,12 @@
       <div class="choice" role="group" aria-label="${texts.said(choice.label())}">
         <p class="text"><bdi>${texts.said(choice.label())}</bdi></p>
         @template.choiceRows(texts = texts, textColumns = textColumns, choice = choice, isDifference = isDifference)
+        <%-- A sender mostly keeps its headers, so an answer for one file would bring the same question with the next. --%>
+        !{boolean shouldLast = asked.isAboutHeaders() && asked.canLast(place);}
         <p class="actions">
-          <button class="${choice.value().equals(Question.REFUSE) ? "danger" : "main"}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${isDifference ? texts.get("replace.answer." + choice.value()) : texts.get("question.choose", asked.count())}</button>
+          <button class="${choice.value().equals(Question.REFUSE) ? "danger" : shouldLast ? "" : "main"}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, false)}">${isDifference ? texts.get("replace.answer." + choice.value()) : texts.get("question.choose", asked.count())}</button>
           @if(asked.canLast(place))
-            <button data-post="/files/${asked.file().key()}/answer/${asked.action(place, true)}">${texts.get("question.lasting")}</button>
+            <button class="${shouldLast ? "main" : ""}" data-post="/files/${asked.file().key()}/answer/${asked.action(place, true)}">${texts.get("question.lasting")}</button>
           @endif
         </p>
       </div>

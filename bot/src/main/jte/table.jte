@@ -20,7 +20,7 @@
         <tr class="profile">
           @for(TableSample.Column column : sample.columns())
             <td>
-              @if(!column.least().equals(column.most()))<span>${texts.cell(column.least(), isFraction.test(column.name()))} … ${texts.cell(column.most(), isFraction.test(column.name()))}</span>@endif
+              @if(!column.least().equals(column.most()))<span>${texts.rounded(column.least(), isFraction.test(column.name()))} … ${texts.rounded(column.most(), isFraction.test(column.name()))}</span>@endif
               @if(column.different() == 1)
                 <span>${texts.get("rows.same")}</span>
               @elseif(column.different() > 0)

@@ -20,9 +20,9 @@
       </div>
     `)
   @endif
-  @template.editor.sentence(texts = texts, id = "totals", value = form.totals(), content = @`@template.editor.sums(texts, form)`)
-  @template.editor.sentence(texts = texts, id = "key", value = form.words(Attribute.KEY), content = @`@template.editor.key(texts, form)`)
-  @template.editor.sentence(texts = texts, id = "senders", value = form.senders(), content = @`@template.editor.senders(texts, form)`)
+  @template.editor.sentence(texts = texts, id = "totals", isOffered = !form.isRecording(), value = form.totals(), content = @`@template.editor.sums(texts, form)`)
+  @template.editor.sentence(texts = texts, id = "key", isOffered = !form.isRecording(), value = form.words(Attribute.KEY), content = @`@template.editor.key(texts, form)`)
+  @template.editor.sentence(texts = texts, id = "senders", isOffered = !form.isRecording(), value = form.senders(), content = @`@template.editor.senders(texts, form)`)
   @template.editor.sentence(texts = texts, id = "expected", value = form.words(Attribute.EXPECTED), content = @`@template.editor.expected(texts, form)`)
   @if(!contract.evaluation().rules().isEmpty())
     @template.editor.sentence(texts = texts, id = "checked", value = texts.get("proposal.rule-count", contract.evaluation().rules().size()), content = @`

@@ -162,6 +162,20 @@ final class ProposalInTheBrowserTest {
     }
 
     @Test
+    void showsUndatedTotalsOnceAndExplainsTheirUnits() throws Exception {
+        List<Forecast.Figure> figures = Stream.of("bag", "crate")
+                .map(unit -> new Forecast.Figure("tons", unit, Optional.of(BigDecimal.TEN), Map.of("", BigDecimal.TEN)))
+                .toList();
+        propose(Optional.of(new Forecast(3, Map.of("", 12L), figures, 0, List.of(), List.of())));
+        open("ru", "/datasets/fields");
+
+        browser.await("#no-months", "нет даты");
+        browser.await("#by-unit", "свой итог");
+        assertThat(browser.all("#forecast tbody tr")).hasSize(1);
+        assertThat(PageFit.problems(browser, "proposal-undated")).isEmpty();
+    }
+
+    @Test
     void acceptsAProposalOnlyOnceItsChangesAreSaved() throws Exception {
         propose(Optional.of(new Forecast(3, Map.of("2026-06", 12L), List.of(), 0, List.of(), List.of())));
         open("ru", "/datasets/fields");

@@ -8,8 +8,6 @@ import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.json.Json;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -20,7 +18,6 @@ import java.util.stream.Stream;
 
 /** A preview as the page shows it: a sentence, a chart and a table, or a mistake. */
 public final class ShownPreview {
-    private static final MathContext SHOWN_DIGITS = new MathContext(9);
     private static final int MAX_LINES = 100;
 
     private final FormulaPreview preview;
@@ -128,15 +125,8 @@ public final class ShownPreview {
                         : Double.toString(value));
     }
 
-    /** Long fractions are rounded, but never to fewer than three places. */
     private String cell(String value) {
-        if (value.matches("-?\\d+\\.\\d{7,}")) {
-            BigDecimal exact = new BigDecimal(value);
-            return texts.number(
-                    exact.setScale(Math.max(3, exact.round(SHOWN_DIGITS).scale()), RoundingMode.HALF_UP)
-                            .stripTrailingZeros());
-        }
-        return value.matches("true|false") ? texts.get("formulas." + value) : texts.cell(value);
+        return value.matches("true|false") ? texts.get("formulas." + value) : texts.rounded(value, false);
     }
 
     private String summary(FormulaPreview.Result result) {

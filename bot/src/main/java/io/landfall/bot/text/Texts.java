@@ -7,6 +7,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Notation;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -113,6 +114,16 @@ public final class Texts {
         BigDecimal percent = new BigDecimal(stored).movePointRight(2);
         MathContext digits = new MathContext(Math.max(4, percent.precision() - percent.scale()));
         return number(percent.round(digits).stripTrailingZeros()) + "\u00A0%";
+    }
+
+    /** The same in a preview: a number with many decimals is rounded to nine digits, but never to fewer than three places. */
+    public String rounded(String stored, boolean isFraction) {
+        if (isFraction || !stored.matches("-?\\d+\\.\\d{7,}")) {
+            return cell(stored, isFraction);
+        }
+        BigDecimal exact = new BigDecimal(stored);
+        int places = Math.max(3, exact.round(new MathContext(9)).scale());
+        return number(exact.setScale(places, RoundingMode.HALF_UP).stripTrailingZeros());
     }
 
     /** A formula as the reader's spreadsheet writes it. */

@@ -316,6 +316,14 @@ async function filesIn(entries) {
   return files;
 }
 
+/** Sorts the files of a folder by path, 2 before 10. Parameters come first, so that no run is read without them. */
+function inFolderOrder(files) {
+  const isData = (file) => Number(!/\.ya?ml$/i.test(file.name));
+  const stem = (file) => `${folderOf(file)}/${file.name.replace(/\.[^.]*$/, "")}`;
+  const { compare } = new Intl.Collator("en", { numeric: true });
+  return [...files].sort((one, other) => isData(one) - isData(other) || compare(stem(one), stem(other)));
+}
+
 /** Sends files to an address, followed by their names. Hidden files of a folder are left out. */
 async function sendFiles(files, address, sender, texts) {
   let sent = 0;
@@ -353,7 +361,7 @@ async function upload([...files]) {
     return;
   }
   const sender = document.querySelector(`#senders-of-${dataset}:not([hidden]) select`);
-  sendFiles(files, dataset ? `/inbox/${dataset}` : "/inbox", sender?.value, texts);
+  sendFiles(files.some(folderOf) ? inFolderOrder(files) : files, dataset ? `/inbox/${dataset}` : "/inbox", sender?.value, texts);
   if (sender) {
     sender.value = "";
   }

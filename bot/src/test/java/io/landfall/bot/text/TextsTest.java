@@ -75,6 +75,12 @@ class TextsTest {
     }
 
     @Test
+    void roundsLongDecimalsInAPreview() {
+        assertThat(Texts.in("ru").rounded("12.29999999999998", false)).isEqualTo("12,3");
+        assertThat(Texts.in("en").rounded("123456789.1234567", false)).isEqualTo("123,456,789.123");
+    }
+
+    @Test
     void putsARuleInWordsAndKeepsItsName() {
         assertThat(RUSSIAN.rule("NOT(ISBLANK([Сумма]))")).isEqualTo("столбец «Сумма» заполнен");
         assertThat(RUSSIAN.rule("[Скидка] <= 12.5")).isEqualTo("[Скидка] <= 12,5");
