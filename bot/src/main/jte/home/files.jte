@@ -33,7 +33,7 @@
     !{ShownQuestion asked = decision.asked().get();}
     <div class="remedies senders">
       @for(int answer = 0; answer < asked.question().choices().size(); answer++)
-        <button data-post="/files/${asked.file().key()}/answer/${asked.action(answer, false)}"><bdi>${texts.said(asked.answer(answer))}</bdi></button>
+        <button data-post="/files/${asked.file().key()}/answer/${asked.action(answer, asked.isAboutHeaders() && asked.canLast(answer))}"><bdi>${texts.said(asked.answer(answer))}</bdi></button>
       @endfor
       <a href="${asked.shared() ? "/questions" : address}">${texts.get("home.compare")}</a>
     </div>

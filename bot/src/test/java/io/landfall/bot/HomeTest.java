@@ -117,6 +117,13 @@ class HomeTest {
     }
 
     @Test
+    void aMatchOfColumnsHoldsForLaterFilesButARefusalDoesNot() throws Exception {
+        new LinkedOffices(offices).asks("c.csv", "North", Question.Kind.COLUMN, "1", "One column?");
+
+        assertThat(page("/")).contains("/answer/0-file-lasting\"", "/answer/1-file\"");
+    }
+
+    @Test
     void anotherLanguageLeadsBackToThePageButNeverToAnotherSite() throws Exception {
         assertThat(afterChoosingRussian("/files?q=%D1%8F&show=all#top")).isEqualTo("/files?q=%D1%8F&show=all#top");
         assertThat(afterChoosingRussian("/people/invite")).isEqualTo("/people");
