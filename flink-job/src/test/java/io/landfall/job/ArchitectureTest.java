@@ -59,10 +59,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyWhatStoresFilesKnowsHadoop() {
+    void onlyTheWriterOfFlinkKnowsHadoop() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + "landing..", ROOT + "ledger", ROOT + "storage", ROOT + "upgrade..")
+                .haveNameNotMatching(".*FlinkParquetWriters")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.hadoop..")

@@ -8,6 +8,7 @@ import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.recording.TimeBase.Unit;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.question.DraftQuestions;
+import io.landfall.engine.sql.SqlCheck;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -124,6 +125,9 @@ record DraftRecording(
                 ? rate.map(rows -> Edit.of("", Attribute.RECORDING, Map.of("rate", rows))).stream()
                         .toList()
                 : ClockParts.edits(plain, clock, roles.getOrDefault("date", ""));
-        return TableDraft.edited(yaml, edits);
+        return edits.isEmpty() || SqlCheck.hasEngine()
+                ? TableDraft.edited(yaml, edits)
+                : yaml
+                        + "# The time of a row needs a formula. For that, draft again with duckdb_jdbc.jar beside the program.\n";
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.engine.hdfs;
 
+import io.landfall.contract.internal.disk.Windows;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -11,7 +12,7 @@ import java.util.HexFormat;
 
 /**
  * Converts file names in the inbox to text and back without loss. Bytes that are not valid UTF-8 become U+FFFD and two
- * hex digits. The result does not depend on the locale of the process.
+ * hex digits. The result does not depend on the locale of the process. On Windows, names are text already.
  */
 public final class FileNameCodec {
     private static final char ESCAPE = '\uFFFD';
@@ -26,7 +27,7 @@ public final class FileNameCodec {
      * @param name path below it, with {@code /} between names that {@link #text} returned
      */
     public static Path path(Path folder, String name) {
-        if (isPlain(name)) {
+        if (Windows.IS_HOST || isPlain(name)) {
             return folder.resolve(name);
         }
         StringBuilder uri = new StringBuilder(folder.toAbsolutePath().toUri().toString());
@@ -47,7 +48,7 @@ public final class FileNameCodec {
     /** The last part of a path as text. */
     public static String text(Path path) {
         String name = String.valueOf(path.getFileName());
-        if (name.indexOf(ESCAPE) < 0) {
+        if (Windows.IS_HOST || name.indexOf(ESCAPE) < 0) {
             return name;
         }
         String raw = path.toAbsolutePath().toUri().getRawPath();

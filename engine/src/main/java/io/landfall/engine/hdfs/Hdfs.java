@@ -9,8 +9,9 @@ import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,16 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.apache.hadoop.conf.Configuration;
-import org.apache.hadoop.fs.FSDataInputStream;
-import org.apache.hadoop.fs.FSDataOutputStream;
-import org.apache.hadoop.fs.FileAlreadyExistsException;
-import org.apache.hadoop.fs.FileContext;
-import org.apache.hadoop.fs.FileStatus;
-import org.apache.hadoop.fs.FileSystem;
-import org.apache.hadoop.fs.Options.Rename;
-import org.apache.hadoop.fs.Path;
-import org.apache.hadoop.fs.RemoteIterator;
 
 /**
  * Whole files below the HDFS root, put there by rename: a reader sees all of a file or nothing. A lost HDFS is an
@@ -41,76 +32,62 @@ public final class Hdfs implements ContractFiles {
     private static final String SCRATCH = "scratch:";
 
     private final String root;
-    private final FileSystem files;
-    private final Renaming renaming;
+    private final Store files;
 
-    interface Renaming {
-        void rename(Path from, Path to, Rename mode) throws IOException;
-    }
-
-    Hdfs(String root, FileSystem files, Renaming renaming) {
+    Hdfs(String root, Store files) {
         this.root = root;
         this.files = files;
-        this.renaming = renaming;
     }
 
-    /** Connects to the file system of this root URI. */
+    /** Connects to the file system of a URI, or of a {@link #scratchRoot}. Only the first needs Hadoop. */
     public static Hdfs connect(String root) throws IOException {
         if (root.startsWith(SCRATCH)) {
-            String folder = root.substring(SCRATCH.length());
-            ScratchFiles files = new ScratchFiles(java.nio.file.Path.of(folder));
-            return new Hdfs("file:" + folder, files, files::move);
+            return new Hdfs(root, new LocalStore(Path.of(root.substring(SCRATCH.length()))));
         }
-        Configuration configuration = new Configuration();
-        configuration.setClassLoader(FileSystem.class.getClassLoader());
-        // A file is complete when the NameNode has heard of its last block, a few milliseconds after the DataNode took
-        // it. Hadoop asks a second time after 400 ms; every small file would cost that. Together it waits as long.
-        configuration.setInt("dfs.client.block.write.locateFollowingBlock.initial.delay.ms", 2);
-        configuration.setInt("dfs.client.block.write.locateFollowingBlock.retries", 13);
-        // Hadoop's packets of 64 KB and checksums of 512 bytes cost more than hashing the file.
-        // Ten larger packets in flight take the same memory as the default of 80.
-        configuration.setInt("dfs.client-write-packet-size", 512 << 10);
-        configuration.setInt("dfs.client.write.max-packets-in-flight", 10);
-        configuration.setInt("dfs.bytes-per-checksum", 4 << 10);
-        URI uri = URI.create(root);
-        return new Hdfs(
-                root, FileSystem.get(uri, configuration), FileContext.getFileContext(uri, configuration)::rename);
+        try {
+            return new Hdfs(root, HadoopStore.connect(root));
+        } catch (NoClassDefFoundError e) {
+            throw new IOException("this program has no client for HDFS; use ./landfall on the server", e);
+        }
     }
 
     /** The root for an existing local folder that only this process uses, and that need not survive it. */
-    public static String scratchRoot(java.nio.file.Path folder) {
+    public static String scratchRoot(Path folder) {
         return SCRATCH + folder.toAbsolutePath();
     }
 
-    /** URI of the root. */
+    /** What {@link #connect} was given. */
     public String root() {
         return root;
     }
 
     /** Full path of something below the root. */
-    public Path path(String below) {
-        return new Path(root + "/" + below);
+    public String path(String below) {
+        return root + "/" + below;
+    }
+
+    /** The last part of a path. */
+    public static String name(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 
     /** A new name beside a path, for what isn't whole yet. Starts with a dot, so that readers of folders pass over it. */
-    public Path temporary(String below) {
-        Path target = path(below);
-        return new Path(target.getParent(), "." + target.getName() + "." + UUID.randomUUID() + ".tmp");
+    public String temporary(String below) {
+        return parent(below) + "/." + name(below) + "." + UUID.randomUUID() + ".tmp";
     }
 
     /** Whether there is a file or folder. */
     public boolean exists(String below) throws IOException {
-        return files.exists(path(below));
+        return files.status(below).isPresent();
     }
 
     /** When a file or folder was changed last, if it is there. */
     public Optional<Instant> modified(String below) throws IOException {
-        try {
-            return Optional.of(
-                    Instant.ofEpochMilli(files.getFileStatus(path(below)).getModificationTime()));
-        } catch (FileNotFoundException e) {
-            return Optional.empty();
-        }
+        return files.status(below).map(Child::modified);
     }
 
     /**
@@ -119,24 +96,12 @@ public final class Hdfs implements ContractFiles {
      * @param names of children
      */
     public Set<String> among(String folder, Set<String> names) throws IOException {
-        Set<String> there = new HashSet<>();
-        RemoteIterator<FileStatus> found;
-        try {
-            found = files.listStatusIterator(path(folder));
-            int listed = 0;
-            for (; found.hasNext() && listed < LISTED_FOR_EACH * names.size(); listed++) {
-                there.add(found.next().getPath().getName());
-            }
-            if (!found.hasNext()) {
-                there.retainAll(names);
-                return there;
-            }
-        } catch (FileNotFoundException e) {
-            return Set.of();
-        }
+        long max = (long) LISTED_FOR_EACH * names.size();
+        Set<String> there = new HashSet<>(files.names(folder, max + 1));
+        boolean isWhole = there.size() <= max;
         there.retainAll(names);
         for (String name : names) {
-            if (!there.contains(name) && exists(folder + "/" + name)) {
+            if (!isWhole && !there.contains(name) && exists(folder + "/" + name)) {
                 there.add(name);
             }
         }
@@ -146,8 +111,8 @@ public final class Hdfs implements ContractFiles {
     /** A piece of a file. */
     public byte[] read(String below, long offset, int length) throws IOException {
         byte[] bytes = new byte[length];
-        try (FSDataInputStream in = files.open(path(below))) {
-            in.readFully(offset, bytes);
+        try (HdfsStream in = files.open(below)) {
+            in.readPiece(offset, bytes);
         }
         return bytes;
     }
@@ -155,8 +120,8 @@ public final class Hdfs implements ContractFiles {
     /** The whole content of a small file, if it is there. */
     @Override
     public Optional<byte[]> read(String below) throws IOException {
-        try (FSDataInputStream in = files.open(path(below))) {
-            byte[] bytes = new byte[in.available()]; // Hadoop's streams know the length of their file
+        try (HdfsStream in = files.open(below)) {
+            byte[] bytes = new byte[in.available()];
             in.readFully(bytes);
             return Optional.of(bytes);
         } catch (FileNotFoundException e) {
@@ -174,8 +139,7 @@ public final class Hdfs implements ContractFiles {
     }
 
     public FileNotFoundException notFound(String below) {
-        return new FileNotFoundException(
-                below.isEmpty() ? "its manifest" : path(below).toString());
+        return new FileNotFoundException(below.isEmpty() ? "its manifest" : path(below));
     }
 
     /** The ledger on this file system. */
@@ -185,50 +149,40 @@ public final class Hdfs implements ContractFiles {
 
     @Override
     public List<String> names(String folder) throws IOException {
-        if (files instanceof ScratchFiles scratch) {
-            return scratch.names(path(folder));
-        }
-        List<String> names = new ArrayList<>();
-        each(folder, child -> names.add(child.name()));
-        return names;
+        return files.names(folder, Long.MAX_VALUE);
     }
 
     /** Makes a folder and its parents, unless it exists. */
     public void makeFolder(String below) throws IOException {
-        if (!files.mkdirs(path(below))) {
+        if (!files.makeFolder(below)) {
             throw new IOException(path(below) + " can't be made");
         }
     }
 
     /** Sets the modification time of a file or folder. */
     public void touch(String below, Instant time) throws IOException {
-        files.setTimes(path(below), time.toEpochMilli(), -1);
+        files.touch(below, time);
     }
 
     /** Opens a file. */
-    public FSDataInputStream open(String below) throws IOException {
-        return files.open(path(below));
-    }
-
-    /** Opens a file to read pieces of it. */
-    public HdfsStream pieces(String below) throws IOException {
-        return new HdfsStream(open(below));
+    public HdfsStream open(String below) throws IOException {
+        return files.open(below);
     }
 
     /** Starts a file that is not whole yet; missing folders are made. */
-    public FSDataOutputStream create(Path temporary) throws IOException {
-        return files.create(temporary, false);
+    public HdfsOutput create(String temporary) throws IOException {
+        return files.create(temporary);
     }
 
     /** Gives a whole file its name, in place of what bore it. */
-    public void publish(Path temporary, String below) throws IOException {
-        renaming.rename(temporary, path(below), Rename.OVERWRITE);
+    public void publish(String temporary, String below) throws IOException {
+        files.rename(temporary, below, true);
     }
 
     /** Moves a published file, in place of what bore the new name; missing folders are made. */
     public void move(String from, String to) throws IOException {
-        files.mkdirs(path(to).getParent());
-        publish(path(from), to);
+        files.makeFolder(parent(to));
+        publish(from, to);
     }
 
     /**
@@ -237,14 +191,16 @@ public final class Hdfs implements ContractFiles {
      * @throws FileAlreadyExistsException if the name is taken
      */
     public void moveNew(String from, String to) throws IOException {
-        files.mkdirs(path(to).getParent());
-        renaming.rename(path(from), path(to), Rename.NONE);
+        files.makeFolder(parent(to));
+        if (!files.rename(from, to, false)) {
+            throw new FileAlreadyExistsException(path(to));
+        }
     }
 
     /** Copies a local file, in place of what bore the name. */
-    public void copy(java.nio.file.Path local, String below) throws IOException {
-        Path temporary = temporary(below);
-        try (FSDataOutputStream out = create(temporary)) {
+    public void copy(Path local, String below) throws IOException {
+        String temporary = temporary(below);
+        try (HdfsOutput out = create(temporary)) {
             Files.copy(local, out);
         }
         publish(temporary, below);
@@ -252,7 +208,7 @@ public final class Hdfs implements ContractFiles {
 
     /** Writes a small file in one go, in place of what bore its name. */
     public void write(String below, byte[] content) throws IOException {
-        Path temporary = temporary(below);
+        String temporary = temporary(below);
         writeTemporary(temporary, content);
         publish(temporary, below);
     }
@@ -264,25 +220,23 @@ public final class Hdfs implements ContractFiles {
      */
     @Override
     public boolean writeNew(String below, byte[] content) throws IOException {
-        Path temporary = temporary(below);
+        String temporary = temporary(below);
         writeTemporary(temporary, content);
-        try {
-            renaming.rename(temporary, path(below), Rename.NONE);
+        if (files.rename(temporary, below, false)) {
             return true;
-        } catch (FileAlreadyExistsException e) {
-            files.delete(temporary, false);
-            return false;
         }
+        delete(temporary);
+        return false;
     }
 
     /** Removes a file if it is there. */
     public void delete(String below) throws IOException {
-        files.delete(path(below), false);
+        files.delete(below, false);
     }
 
     /** Removes a folder with all that lies in it, if it is there. */
     public void deleteFolder(String below) throws IOException {
-        files.delete(path(below), true);
+        files.delete(below, true);
     }
 
     /**
@@ -305,25 +259,7 @@ public final class Hdfs implements ContractFiles {
 
     /** Shows what lies in a folder, in no order and without holding all of it; nothing if the folder is not there. */
     public void each(String below, Visitor visitor) throws IOException {
-        RemoteIterator<FileStatus> found;
-        try {
-            found = files.listStatusIterator(path(below));
-            if (!found.hasNext()) {
-                return;
-            }
-        } catch (FileNotFoundException e) {
-            return;
-        }
-        while (found.hasNext()) {
-            FileStatus status = found.next();
-            String name = status.getPath().getName();
-            visitor.visit(new Child(
-                    below + "/" + name,
-                    name,
-                    status.isDirectory(),
-                    status.getLen(),
-                    Instant.ofEpochMilli(status.getModificationTime())));
-        }
+        files.each(below, visitor);
     }
 
     /** What lies in a folder, by name; nothing if it is not there. */
@@ -334,19 +270,14 @@ public final class Hdfs implements ContractFiles {
         return children;
     }
 
-    /** Removes what was never published, if it is there. */
-    public void delete(Path temporary) throws IOException {
-        files.delete(temporary, false);
-    }
-
     /** Length of a file in bytes. */
     public long length(String below) throws IOException {
-        return files.getFileStatus(path(below)).getLen();
+        return files.status(below).orElseThrow(() -> notFound(below)).bytes();
     }
 
     /** The untouched bytes of a file, of which the length is known. */
     public Original original(RawCopy copy, long length) {
-        Original whole = new HdfsOriginal(files, path(copy.path()), copy.offset() + length);
+        Original whole = new HdfsOriginal(files, copy.path(), copy.offset() + length);
         return copy.offset() == 0 ? whole : new OriginalSlice(whole, copy.offset(), length);
     }
 
@@ -357,13 +288,8 @@ public final class Hdfs implements ContractFiles {
                 : new ByteArrayInputStream(read(copy.path(), copy.offset(), Math.toIntExact(length)));
     }
 
-    /** Hadoop's configuration for this file system. */
-    public Configuration configuration() {
-        return files.getConf();
-    }
-
-    private void writeTemporary(Path temporary, byte[] content) throws IOException {
-        try (FSDataOutputStream out = create(temporary)) {
+    private void writeTemporary(String temporary, byte[] content) throws IOException {
+        try (HdfsOutput out = create(temporary)) {
             out.write(content);
             out.hsync();
         }

@@ -8,27 +8,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SeekableByteChannel;
-import org.apache.hadoop.fs.FSDataInputStream;
-import org.apache.hadoop.fs.FileSystem;
-import org.apache.hadoop.fs.Path;
 
-/** A raw copy on HDFS. */
-public final class HdfsOriginal implements Original {
-    private final FileSystem files;
-    private final Path path;
-    private final long length;
-
-    /** The file at a path, of which the length is known. */
-    public HdfsOriginal(FileSystem files, Path path, long length) {
-        this.files = files;
-        this.path = path;
-        this.length = length;
-    }
-
-    @Override
-    public long length() {
-        return length;
-    }
+/** A raw copy on HDFS, of which the length is known. */
+record HdfsOriginal(Store files, String path, long length) implements Original {
 
     @Override
     public SeekableByteChannel open() throws IOException {
@@ -38,10 +20,10 @@ public final class HdfsOriginal implements Original {
     private static final class Channel extends ReadOnlyChannel {
         private static final int MAX_READ = 1 << 20;
 
-        private final FSDataInputStream in;
+        private final HdfsStream in;
         private boolean open = true;
 
-        Channel(FSDataInputStream in, long length) {
+        Channel(HdfsStream in, long length) {
             super(length);
             this.in = in;
         }

@@ -1,7 +1,7 @@
 package io.landfall.engine.key;
 
 import io.landfall.engine.hdfs.Hdfs;
-import java.io.DataInputStream;
+import io.landfall.engine.hdfs.HdfsStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,7 +49,7 @@ public record KeyFile(String path, long keys, List<Span> bounds, Optional<Intege
 
     void each(Hdfs hdfs, KeySink sink) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
-        try (DataInputStream in = hdfs.open(path)) {
+        try (HdfsStream in = hdfs.open(path)) {
             for (long left = keys * KeySink.BYTES; left > 0; left -= BUFFER_BYTES) {
                 int length = (int) Math.min(left, BUFFER_BYTES);
                 in.readFully(buffer, 0, length);

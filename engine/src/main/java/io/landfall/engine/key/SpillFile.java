@@ -1,5 +1,6 @@
 package io.landfall.engine.key;
 
+import io.landfall.contract.internal.disk.Windows;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class SpillFile implements Closeable {
     @Override
     public void close() throws IOException {
         try (file) {
-            if (file.isOpen()) {
+            if (file.isOpen() && !Windows.IS_HOST) { // Windows refuses to shorten a mapped file
                 file.truncate(0); // a mapping would hold the disk space until it is garbage-collected
             }
         }

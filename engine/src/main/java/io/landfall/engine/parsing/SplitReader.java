@@ -142,7 +142,7 @@ public final class SplitReader implements BatchReader {
             if (open != null) {
                 open.close();
             }
-            open = hdfs.pieces(path);
+            open = hdfs.open(path);
             copies = open;
             openPath = path;
         }

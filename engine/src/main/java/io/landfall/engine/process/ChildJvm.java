@@ -17,13 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A JVM with the classes of this one, but without its environment, which may hold secrets. If the machine runs out of memory, it is
+ * A JVM with the classes of this one, but without its environment, which may hold secrets. If a Linux machine runs out of memory, it is
  * the first to be killed. Its main class must end when its standard input does, so that it never outlives its parent.
  *
  * @param home folder of its own, for its log and temporary files
  */
 public record ChildJvm(Process process, Path home) implements AutoCloseable {
     private static final String LOG = "log";
+    private static final String SHELL = "/bin/sh";
     private static final long POLL_MILLIS = 10;
     private static final Duration MAX_STANDSTILL = Duration.ofMinutes(5);
 
@@ -42,24 +43,19 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
      * Starts one.
      *
      * @param name part of the name of its folder
-     * @param ulimits arguments of one call of the shell's command each
+     * @param ulimits arguments of one call of the shell's command each; they hold only on Linux
      * @param moreClasses further entries of the class path
      */
     public static ChildJvm start(
             String name, Class<?> main, List<String> ulimits, List<String> options, String... moreClasses)
             throws IOException {
         Path home = Files.createTempDirectory("landfall-" + name + "-process-");
-        List<String> command = new ArrayList<>(List.of(
-                "/bin/sh",
-                "-c",
-                "echo 1000 >/proc/self/oom_score_adj; "
-                        + ulimits.stream()
-                                .map(limit -> "ulimit " + limit + " && ")
-                                .collect(Collectors.joining())
-                        + "exec \"$0\" \"$@\"",
+        List<String> command = new ArrayList<>(limiting(ulimits));
+        command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-Dfile.encoding=UTF-8",
+                "-Duser.language=en",
                 "-Djava.io.tmpdir=" + home));
         command.addAll(options);
         String classes = Stream.concat(Stream.of(classPath(home)), Stream.of(moreClasses))
@@ -69,8 +65,18 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve(LOG).toFile());
         builder.environment().clear();
-        builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "MALLOC_ARENA_MAX", "2"));
+        builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "MALLOC_ARENA_MAX", "2", "TEMP", home.toString()));
         return new ChildJvm(builder.start(), home);
+    }
+
+    /** What stands before a command to limit it. Servers run Linux; macOS refuses a limit on address space, and Windows has no such shell. */
+    private static List<String> limiting(List<String> ulimits) {
+        if (!System.getProperty("os.name").equals("Linux") || !Files.isExecutable(Path.of(SHELL))) {
+            return List.of();
+        }
+        String limits =
+                ulimits.stream().map(limit -> "ulimit " + limit + " && ").collect(Collectors.joining());
+        return List.of(SHELL, "-c", "echo 1000 >/proc/self/oom_score_adj; " + limits + "exec \"$0\" \"$@\"");
     }
 
     /** Writes a line to its standard input. */
@@ -115,7 +121,7 @@ public record ChildJvm(Process process, Path home) implements AutoCloseable {
 
     /** The first lines of its output. */
     public List<String> log() throws IOException {
-        return Files.readString(home.resolve(LOG), StandardCharsets.UTF_8)
+        return new String(Files.readAllBytes(home.resolve(LOG)), StandardCharsets.UTF_8)
                 .lines()
                 .limit(3)
                 .toList();

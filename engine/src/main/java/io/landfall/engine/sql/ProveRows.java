@@ -4,6 +4,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
 import io.landfall.engine.sql.SqlAnswer.Stored;
 import io.landfall.engine.sql.SqlViews.Written;
+import io.landfall.engine.sql.recording.Terms;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
@@ -59,7 +60,8 @@ final class ProveRows {
 
     private BitSet numbers(Written result, BitSet typed) throws SQLException, SqlMistakeException {
         if (result.columns().isEmpty()) {
-            return numbers("read_parquet('" + folder.resolve(SqlProcess.result(result.index())) + "')");
+            return numbers(
+                    "read_parquet(" + SqlEngine.literal(folder.resolve(SqlProcess.result(result.index()))) + ")");
         }
         BitSet its = (BitSet) typed.clone();
         its.clear(0, (int) result.first());
@@ -69,7 +71,7 @@ final class ProveRows {
 
     /** Looks for texts that are too long in all that was written, since a reader has a whole row in memory. */
     void checkTexts() throws SQLException, SqlMistakeException {
-        String all = "parquet_metadata('" + folder.resolve(SqlProcess.OUT) + "/*.parquet')";
+        String all = "parquet_metadata(" + Terms.text(folder.resolve(SqlProcess.OUT) + "/*.parquet") + ")";
         try (Connection engine = DriverManager.getConnection("jdbc:duckdb:");
                 PreparedStatement select = engine.prepareStatement(
                         // texts that are short together need no closer look
@@ -77,7 +79,7 @@ final class ProveRows {
                                 + " AND total_uncompressed_size > " + LONGEST_TEXT);
                 ResultSet files = select.executeQuery()) {
             while (files.next()) {
-                String longest = "SELECT max(strlen(COLUMNS(*)::VARCHAR)) FROM '" + files.getString(1) + "'";
+                String longest = "SELECT max(strlen(COLUMNS(*)::VARCHAR)) FROM " + Terms.text(files.getString(1));
                 if (number(engine, longest) > LONGEST_TEXT) {
                     throw new SqlMistakeException(Mistake.general(Message.of("sql.long-text")));
                 }

@@ -145,7 +145,7 @@ final class ResultTables {
     }
 
     private String parquet(String file) {
-        return "read_parquet(" + Terms.text(folder.resolve(file).toString()) + ")";
+        return "read_parquet(" + SqlEngine.literal(folder.resolve(file)) + ")";
     }
 
     /** Lists the rows of a query for {@code _at, _old, _new} in which the two values differ. */

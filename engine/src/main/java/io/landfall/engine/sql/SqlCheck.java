@@ -2,6 +2,7 @@ package io.landfall.engine.sql;
 
 import io.landfall.contract.dataset.ContractProblem;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
@@ -13,7 +14,23 @@ import java.util.TreeMap;
 
 /** Finds the first mistake in the SQL of a contract, by running it over a file without rows. */
 public final class SqlCheck {
+    /** That of the build; a test compares them. */
+    static final String DRIVER_VERSION = "2.0.0.1";
+
     private SqlCheck() {}
+
+    /** Whether DuckDB is on the class path; the single jar comes without it. Does not load it. */
+    public static boolean hasEngine() {
+        return SqlCheck.class.getResource("/org/duckdb/DuckDBDriver.class") != null;
+    }
+
+    /** Throws {@link InvalidContractException}, with the file to add, if a contract needs DuckDB and there is none. */
+    public static void requireEngine(DatasetContract contract) throws IOException {
+        if (contract.sql().isPresent() && !hasEngine()) {
+            throw new InvalidContractException(
+                    problem(contract, Map.of()).stream().toList());
+        }
+    }
 
     /**
      * The mistake, with its file and place.
@@ -51,6 +68,10 @@ public final class SqlCheck {
 
     private static Optional<Mistake> mistake(DatasetContract contract, Map<String, DatasetContract> others)
             throws IOException {
+        if (!hasEngine()) {
+            return Optional.of(
+                    new Mistake("DuckDB", 0, 0, Message.of("sql.no-engine").with("version", DRIVER_VERSION)));
+        }
         try {
             return ApplySql.mistake(contract, others);
         } catch (InterruptedException e) {

@@ -13,6 +13,7 @@ import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.sql.SqlAnswer.Mistake;
 import io.landfall.engine.sql.SqlScript.Statement;
 import io.landfall.engine.sql.formula.Database;
+import io.landfall.engine.sql.recording.Terms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -74,7 +75,7 @@ final class SqlEngine implements Database, AutoCloseable {
         for (String setting : List.of(
                 "threads=1", // with more, sums would differ from run to run
                 "memory_limit='" + memory + "B'",
-                "temp_directory='" + folder.resolve("spill") + "'",
+                "temp_directory=" + literal(folder.resolve("spill")),
                 "max_temp_directory_size='" + SqlProcess.FILES * memory + "B'",
                 "TimeZone='UTC'",
                 "errors_as_json=true",
@@ -83,13 +84,18 @@ final class SqlEngine implements Database, AutoCloseable {
                 "autoload_known_extensions=false",
                 "allow_community_extensions=false",
                 "allow_persistent_secrets=false",
-                "allowed_directories=['" + folder.resolve(SqlProcess.IN) + "/','" + folder.resolve(SqlProcess.OUT)
-                        + "/']",
+                "allowed_directories=[" + Terms.text(folder.resolve(SqlProcess.IN) + "/") + ","
+                        + Terms.text(folder.resolve(SqlProcess.OUT) + "/") + "]",
                 "enable_external_access=false",
                 "lock_configuration=true")) {
             engine.execute("SET " + setting);
         }
         return engine;
+    }
+
+    /** A path in SQL. A temporary folder may be named after its user, such as O'Brien. */
+    static String literal(Path path) {
+        return Terms.text(path.toString());
     }
 
     /** A statement of ours. */

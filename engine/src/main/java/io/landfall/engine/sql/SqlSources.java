@@ -49,7 +49,8 @@ record SqlSources(Path folder, SqlRequest request, SqlEngine engine) {
         Path file = Files.createTempFile(folder.resolve(SqlProcess.IN), name + "-", ".csv");
         Files.writeString(file, csv);
         try {
-            engine.execute("CREATE TABLE \"" + name + "\" AS SELECT * FROM read_csv('" + file + "', header=true)");
+            engine.execute("CREATE TABLE \"" + name + "\" AS SELECT * FROM read_csv(" + SqlEngine.literal(file)
+                    + ", header=true)");
         } catch (SQLException e) {
             throw new SqlMistakeException(Mistake.general(
                     Message.of("sql.in-table").with("table", name).with("error", SqlEngine.message(e))));
@@ -74,8 +75,8 @@ record SqlSources(Path folder, SqlRequest request, SqlEngine engine) {
         Path file =
                 Files.writeString(Files.createTempFile(folder.resolve(SqlProcess.IN), dataset + "-", ".csv"), masks);
         String table = "\"_ended " + dataset + '"';
-        engine.execute("CREATE TABLE " + table + " AS SELECT * FROM read_csv('" + file
-                + "', header=false, columns={_key: 'TEXT', _word: 'BIGINT', _mask: 'BIGINT'})");
+        engine.execute("CREATE TABLE " + table + " AS SELECT * FROM read_csv(" + SqlEngine.literal(file)
+                + ", header=false, columns={_key: 'TEXT', _word: 'BIGINT', _mask: 'BIGINT'})");
         return " AND NOT EXISTS (SELECT 1 FROM " + table
                 + " WHERE _key = _file_id || '-g' || _generation AND _word = _row >> 6"
                 + " AND (_mask >> (_row & 63)) & 1 = 1) ORDER BY _file_id, _generation, _row";
@@ -100,7 +101,7 @@ record SqlSources(Path folder, SqlRequest request, SqlEngine engine) {
     /** Files of the request as a list in SQL. */
     String paths(List<String> names) {
         return names.stream()
-                .map(name -> "'" + folder.resolve(SqlProcess.IN).resolve(name) + "'")
+                .map(name -> SqlEngine.literal(folder.resolve(SqlProcess.IN).resolve(name)))
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 }

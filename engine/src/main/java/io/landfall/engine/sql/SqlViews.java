@@ -511,8 +511,8 @@ final class SqlViews implements AutoCloseable {
 
     private void copy(String select, String file, String more) throws SQLException {
         // columns with many values take long to look for a dictionary that does not help them
-        engine.execute("COPY (" + select + ") TO '" + folder.resolve(file)
-                + "' (FORMAT parquet, COMPRESSION snappy, DICTIONARY_SIZE_LIMIT 10000" + more + ")");
+        engine.execute("COPY (" + select + ") TO " + SqlEngine.literal(folder.resolve(file))
+                + " (FORMAT parquet, COMPRESSION snappy, DICTIONARY_SIZE_LIMIT 10000" + more + ")");
     }
 
     /**
@@ -536,7 +536,7 @@ final class SqlViews implements AutoCloseable {
             }
         }
         String files = results.stream()
-                .map(result -> "'" + folder.resolve(SqlProcess.result(result.index())) + "'")
+                .map(result -> SqlEngine.literal(folder.resolve(SqlProcess.result(result.index()))))
                 .collect(Collectors.joining(", "));
         problems.addAll(demands("SELECT * FROM read_parquet([" + files + "])"));
         return problems;

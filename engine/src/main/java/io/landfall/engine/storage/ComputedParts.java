@@ -4,30 +4,25 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.HdfsOutput;
 import io.landfall.engine.storage.schema.PartSchema;
 import io.landfall.engine.validation.RejectedRow;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.apache.hadoop.fs.FSDataOutputStream;
-import org.apache.hadoop.fs.Path;
-import org.apache.parquet.HadoopReadOptions;
-import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.ParquetFileWriter;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
-import org.apache.parquet.hadoop.util.HadoopInputFile;
-import org.apache.parquet.hadoop.util.HadoopOutputFile;
-import org.apache.parquet.io.LocalOutputFile;
 import org.apache.parquet.io.SeekableInputStream;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 
 /** Puts rows on HDFS that were computed from the typed rows of a file. */
 public final class ComputedParts {
-    private static final ParquetProperties PROPERTIES =
-            ParquetProperties.builder().build();
 
     private final Hdfs hdfs;
     private final FileRef file;
@@ -39,14 +34,14 @@ public final class ComputedParts {
     }
 
     /** Takes a Parquet file of this machine as it is, but for its footer. */
-    public Part copy(Part.Kind kind, java.nio.file.Path made, String path) throws IOException {
-        Path temporary = hdfs.temporary(path);
+    public Part copy(Part.Kind kind, Path made, String path) throws IOException {
+        String temporary = hdfs.temporary(path);
         FooterRows rows = new FooterRows();
-        try (ParquetFileReader reader = reader(made);
+        try (ParquetFileReader reader = PartFile.local(made).reader();
+                OutputStream out = hdfs.create(temporary);
                 ParquetFileWriter writer =
-                        writer(temporary, reader.getFileMetaData().getSchema())) {
+                        CuratedPart.start(out, reader.getFileMetaData().getSchema())) {
             rows.add(file.key(), reader.getRecordCount());
-            writer.start();
             reader.appendTo(writer);
             writer.end(rows.metadata());
         }
@@ -61,9 +56,8 @@ public final class ComputedParts {
      * @param computed a file with one row group: the same rows in the same order
      * @param columns all columns; those that the computed file does not have are the typed ones
      */
-    public Part beside(java.nio.file.Path typed, java.nio.file.Path computed, List<String> columns, String path)
-            throws IOException {
-        Path temporary = hdfs.temporary(path);
+    public Part beside(Path typed, Path computed, List<String> columns, String path) throws IOException {
+        String temporary = hdfs.temporary(path);
         FooterRows rows = new FooterRows();
         try (Columns old = new Columns(typed);
                 Columns made = new Columns(computed)) {
@@ -74,9 +68,9 @@ public final class ComputedParts {
             List<Type> fields = columns.stream()
                     .map(name -> (made.has(name) ? made : old).schema().getType(name))
                     .toList();
-            try (ParquetFileWriter writer = writer(temporary, new MessageType("curated", fields))) {
+            try (OutputStream out = hdfs.create(temporary);
+                    ParquetFileWriter writer = CuratedPart.start(out, new MessageType("curated", fields))) {
                 rows.add(file.key(), count);
-                writer.start();
                 writer.startBlock(count);
                 for (String column : columns) {
                     (made.has(column) ? made : old).append(column, writer);
@@ -89,36 +83,14 @@ public final class ComputedParts {
         return new Part(Part.Kind.CURATED, path, rows.all(), hdfs.length(path));
     }
 
-    /** A file of this machine. Parquet's own class for them reads byte by byte. */
-    private HadoopInputFile input(java.nio.file.Path file) throws IOException {
-        return HadoopInputFile.fromPath(new Path(file.toUri()), hdfs.configuration());
-    }
-
-    private ParquetFileReader reader(java.nio.file.Path file) throws IOException {
-        return ParquetFileReader.open(
-                input(file), HadoopReadOptions.builder(hdfs.configuration()).build());
-    }
-
-    private ParquetFileWriter writer(Path temporary, MessageType schema) throws IOException {
-        return new ParquetFileWriter(
-                HadoopOutputFile.fromPath(temporary, hdfs.configuration()),
-                schema,
-                ParquetFileWriter.Mode.CREATE,
-                CuratedPart.ROW_GROUP_BYTES,
-                0,
-                PROPERTIES.getColumnIndexTruncateLength(),
-                PROPERTIES.getStatisticsTruncateLength(),
-                true);
-    }
-
     /** The columns of a file of this machine with one row group. */
-    private final class Columns implements AutoCloseable {
+    private static final class Columns implements AutoCloseable {
         private final ParquetFileReader reader;
         private final SeekableInputStream bytes;
 
-        Columns(java.nio.file.Path file) throws IOException {
-            this.reader = reader(file);
-            this.bytes = input(file).newStream();
+        Columns(Path file) throws IOException {
+            this.reader = PartFile.local(file).reader();
+            this.bytes = PartFile.local(file).newStream();
         }
 
         BlockMetaData group() {
@@ -156,17 +128,9 @@ public final class ComputedParts {
     }
 
     /** Writes a part without rows to a new file of this machine, so that only its columns count. */
-    public static void empty(java.nio.file.Path file, DatasetContract contract) throws IOException {
-        try (ParquetFileWriter writer = new ParquetFileWriter(
-                new LocalOutputFile(file),
-                PartSchema.curated(contract),
-                ParquetFileWriter.Mode.CREATE,
-                CuratedPart.ROW_GROUP_BYTES,
-                0,
-                PROPERTIES.getColumnIndexTruncateLength(),
-                PROPERTIES.getStatisticsTruncateLength(),
-                true)) {
-            writer.start();
+    public static void empty(Path file, DatasetContract contract) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file);
+                ParquetFileWriter writer = CuratedPart.start(out, PartSchema.curated(contract))) {
             writer.end(Map.of());
         }
     }
@@ -185,10 +149,10 @@ public final class ComputedParts {
 
     /** Writes rejected rows. */
     public Part quarantine(Rejects rejects, String path) throws IOException {
-        Path temporary = hdfs.temporary(path);
+        String temporary = hdfs.temporary(path);
         long rows;
-        try (FSDataOutputStream out = hdfs.create(temporary)) {
-            QuarantinePart part = new QuarantinePart(out, hdfs.configuration(), QuarantinePart.Writers.PLAIN);
+        try (HdfsOutput out = hdfs.create(temporary)) {
+            QuarantinePart part = new QuarantinePart(out, QuarantinePart.Writers.PLAIN);
             rejects.each(row -> part.write(row, file));
             part.finish();
             out.hsync();

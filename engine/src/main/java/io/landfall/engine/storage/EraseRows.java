@@ -7,15 +7,15 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.storage.schema.PartSchema;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.hadoop.fs.Path;
+import org.apache.parquet.conf.PlainParquetConfiguration;
 import org.apache.parquet.example.data.Group;
 import org.apache.parquet.hadoop.ParquetReader;
 import org.apache.parquet.hadoop.ParquetWriter;
 import org.apache.parquet.hadoop.example.ExampleParquetWriter;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
-import org.apache.parquet.hadoop.util.HadoopOutputFile;
 
 /** Removes the rows of a closed generation from its parts. Done again, it does nothing new. */
 public final class EraseRows {
@@ -61,11 +61,11 @@ public final class EraseRows {
 
     private void writeAnew(String part, FileRef without, FooterRows others) throws IOException {
         PartFooter footer = PartFooter.read(hdfs, part);
-        Path temporary = hdfs.temporary(part);
+        String temporary = hdfs.temporary(part);
         try (ParquetReader<Group> reader = ReadValues.rows(hdfs, part).build();
-                ParquetWriter<Group> writer = ExampleParquetWriter.builder(
-                                HadoopOutputFile.fromPath(temporary, hdfs.configuration()))
-                        .withConf(hdfs.configuration())
+                OutputStream out = hdfs.create(temporary);
+                ParquetWriter<Group> writer = ExampleParquetWriter.builder(new StreamFile(out))
+                        .withConf(new PlainParquetConfiguration())
                         .withType(footer.schema())
                         .withCompressionCodec(CompressionCodecName.SNAPPY)
                         .withCodecFactory(new SnappyPageCompressor.Factory())

@@ -3,9 +3,7 @@ package io.landfall.engine.storage;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.Map;
-import org.apache.parquet.HadoopReadOptions;
 import org.apache.parquet.hadoop.ParquetFileReader;
-import org.apache.parquet.hadoop.util.HadoopInputFile;
 import org.apache.parquet.schema.MessageType;
 
 /**
@@ -19,10 +17,7 @@ record PartFooter(long rows, MessageType schema, Map<String, String> metadata) {
 
     /** Reads the footer of a part. */
     static PartFooter read(Hdfs hdfs, String path) throws IOException {
-        HadoopInputFile file = HadoopInputFile.fromPath(hdfs.path(path), hdfs.configuration());
-        // without options of ours the reader takes new ones, which read all of Hadoop's defaults from XML
-        try (ParquetFileReader reader = ParquetFileReader.open(
-                file, HadoopReadOptions.builder(hdfs.configuration()).build())) {
+        try (ParquetFileReader reader = new PartFile(hdfs, path).reader()) {
             return new PartFooter(
                     reader.getRecordCount(),
                     reader.getFileMetaData().getSchema(),

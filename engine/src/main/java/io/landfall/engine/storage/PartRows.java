@@ -12,7 +12,6 @@ import org.apache.parquet.column.impl.ColumnReadStoreImpl;
 import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.example.DummyRecordConverter;
 import org.apache.parquet.hadoop.ParquetFileReader;
-import org.apache.parquet.hadoop.util.HadoopInputFile;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.MessageType;
 
@@ -40,8 +39,7 @@ public final class PartRows {
      * @throws RuntimeException if it is no Parquet file of ours
      */
     public Held read(Part part, FileRef file, LongConsumer row) throws IOException {
-        HadoopInputFile input = HadoopInputFile.fromPath(hdfs.path(part.path()), hdfs.configuration());
-        try (ParquetFileReader reader = ParquetFileReader.open(input)) {
+        try (ParquetFileReader reader = new PartFile(hdfs, part.path()).reader()) {
             MessageType whole = reader.getFileMetaData().getSchema();
             MessageType provenance = new MessageType(
                     whole.getName(),

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.parquet.conf.ParquetConfiguration;
+import org.apache.parquet.conf.PlainParquetConfiguration;
 import org.apache.parquet.hadoop.ParquetWriter;
 import org.apache.parquet.hadoop.api.WriteSupport;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
@@ -63,11 +64,11 @@ public final class QuarantinePart {
     }
 
     /** Writes to a stream, which stays open. */
-    QuarantinePart(OutputStream out, Configuration configuration, Writers writers) throws IOException {
+    QuarantinePart(OutputStream out, Writers writers) throws IOException {
         this.writer = writers.open(
                 out,
                 output -> new Builder(output, rows)
-                        .withConf(configuration) // a new one would read all of its defaults from XML
+                        .withConf(new PlainParquetConfiguration())
                         .withCompressionCodec(CompressionCodecName.SNAPPY)
                         .withCodecFactory(new SnappyPageCompressor.Factory())
                         .withDictionaryEncoding("row", false)

@@ -3,14 +3,18 @@ package io.landfall.engine.storage;
 import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.storage.schema.PartSchema;
+import io.landfall.format.parquet.ParquetCodecs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.parquet.conf.PlainParquetConfiguration;
 import org.apache.parquet.example.data.Group;
 import org.apache.parquet.hadoop.ParquetReader;
+import org.apache.parquet.hadoop.api.InitContext;
+import org.apache.parquet.hadoop.api.ReadSupport;
 import org.apache.parquet.hadoop.example.GroupReadSupport;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType;
@@ -34,7 +38,20 @@ public final class ReadValues {
 
     /** Begins a reader of a part's rows. */
     static ParquetReader.Builder<Group> rows(Hdfs hdfs, String part) {
-        return ParquetReader.builder(new GroupReadSupport(), hdfs.path(part)).withConf(hdfs.configuration());
+        return new ParquetReader.Builder<Group>(new PartFile(hdfs, part), new PlainParquetConfiguration()) {
+            @Override
+            protected ReadSupport<Group> getReadSupport() {
+                return new AllColumns();
+            }
+        }.withCodecFactory(ParquetCodecs.OWN);
+    }
+
+    /** Its base class would make a configuration of Hadoop. */
+    private static final class AllColumns extends GroupReadSupport {
+        @Override
+        public ReadContext init(InitContext context) {
+            return new ReadContext(context.getFileSchema());
+        }
     }
 
     /** Passes all values of some parts on. */

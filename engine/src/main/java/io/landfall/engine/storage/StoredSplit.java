@@ -194,7 +194,7 @@ public final class StoredSplit {
         OpenQuarantine open = quarantine;
         if (open == null) {
             PendingFile out = writes.create(Layout.quarantine(split.unit(), split.date(), split.index()));
-            open = new OpenQuarantine(out, new QuarantinePart(out, writes.configuration(), rejects));
+            open = new OpenQuarantine(out, new QuarantinePart(out, rejects));
             quarantine = open;
         }
         open.part().write(row, of.file);

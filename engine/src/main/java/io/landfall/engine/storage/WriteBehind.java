@@ -1,6 +1,7 @@
 package io.landfall.engine.storage;
 
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.HdfsOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -11,8 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
-import org.apache.hadoop.conf.Configuration;
-import org.apache.hadoop.fs.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +38,7 @@ public final class WriteBehind implements AutoCloseable {
     private final Thread thread = new Thread(this::work, "write parts");
 
     /** Files that are neither published nor discarded. Only the thread uses it. */
-    private final Map<Path, org.apache.hadoop.fs.FSDataOutputStream> unpublished = new HashMap<>();
+    private final Map<String, HdfsOutput> unpublished = new HashMap<>();
 
     /** The first step stays here until it is done. */
     private final Queue<Step> steps = new ArrayDeque<>();
@@ -77,11 +76,6 @@ public final class WriteBehind implements AutoCloseable {
         PendingFile file = new PendingFile(path);
         then(() -> unpublished.put(file.temporary, hdfs.create(file.temporary)));
         return file;
-    }
-
-    /** Hadoop's configuration for the file system. */
-    Configuration configuration() {
-        return hdfs.configuration();
     }
 
     /** Queues an action, which runs after all earlier steps have succeeded. */
@@ -153,7 +147,7 @@ public final class WriteBehind implements AutoCloseable {
 
     private void removeUnpublished() {
         Thread.interrupted(); // Hadoop makes no calls for an interrupted thread
-        for (Path temporary : unpublished.keySet().toArray(Path[]::new)) {
+        for (String temporary : unpublished.keySet().toArray(String[]::new)) {
             try {
                 remove(temporary);
             } catch (IOException | RuntimeException e) {
@@ -162,8 +156,8 @@ public final class WriteBehind implements AutoCloseable {
         }
     }
 
-    private void remove(Path temporary) throws IOException {
-        org.apache.hadoop.fs.FSDataOutputStream out = unpublished.remove(temporary);
+    private void remove(String temporary) throws IOException {
+        HdfsOutput out = unpublished.remove(temporary);
         if (out != null) {
             out.close();
             hdfs.delete(temporary);
@@ -191,7 +185,7 @@ public final class WriteBehind implements AutoCloseable {
     /** A file under a temporary name. It ends by {@link #publish} or {@link #discard}; flushing and closing do nothing. */
     final class PendingFile extends OutputStream {
         private final String path;
-        private final Path temporary;
+        private final String temporary;
         private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
         private long position;
 
@@ -229,7 +223,7 @@ public final class WriteBehind implements AutoCloseable {
             add(new Step(() -> out().write(data), STEP_BYTES + data.length));
         }
 
-        private org.apache.hadoop.fs.FSDataOutputStream out() {
+        private HdfsOutput out() {
             return Objects.requireNonNull(unpublished.get(temporary), "the file has ended");
         }
 

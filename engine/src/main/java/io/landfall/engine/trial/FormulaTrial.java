@@ -91,7 +91,7 @@ public final class FormulaTrial implements AutoCloseable {
 
     private static ApplySql.Rows typed(DatasetContract contract, SourceFile file, LandedFile landed)
             throws IOException {
-        Hdfs files = Hdfs.connect("file:" + Files.createTempDirectory("landfall-try-"));
+        Hdfs files = Hdfs.connect(Hdfs.scratchRoot(Files.createTempDirectory("landfall-try-")));
         try {
             Optional<Part> part =
                     SqlTrial.typed(contract, file, landed, Corrections.NONE, files, batch -> {}).ranges().stream()

@@ -26,7 +26,11 @@ public record LocalFile(Path path) implements Original {
 
     @Override
     public long length() {
-        return path.toFile().length();
+        try {
+            return Files.size(path); // java.io.File does not find a name that the locale can't spell
+        } catch (IOException e) {
+            return 0; // opening it reports the failure
+        }
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.landfall.engine.manifest.SqlInputs;
 import io.landfall.engine.parsing.LocalRows;
 import io.landfall.engine.preprocessing.Preprocessing;
 import io.landfall.engine.sql.ApplySql;
+import io.landfall.engine.sql.SqlCheck;
 import io.landfall.engine.sql.TypedFile;
 import io.landfall.engine.storage.FileResult;
 import io.landfall.engine.storage.LocalSplit;
@@ -25,7 +26,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -64,12 +64,12 @@ final class SqlTrial {
             Reader<T> reader)
             throws IOException {
 
-        Path folder = Files.createTempDirectory("landfall-try-");
-        Hdfs files = Hdfs.connect("file:" + folder);
+        SqlCheck.requireEngine(contract);
+        Hdfs files = Hdfs.connect(Hdfs.scratchRoot(Files.createTempDirectory("landfall-try-")));
         ContractSql sql = contract.sql().orElseThrow();
-        Hdfs store = sql.datasets().isEmpty() ? files : Hdfs.connect(file.hdfs());
-        SqlInputs inputs = SqlInputs.now(sql, store);
         try {
+            Hdfs store = sql.datasets().isEmpty() ? files : Hdfs.connect(file.hdfs());
+            SqlInputs inputs = SqlInputs.now(sql, store);
             Manifest manifest = new Manifest(
                     UnitRef.of(landed.file()),
                     LocalDate.EPOCH,

@@ -3,6 +3,7 @@ package io.landfall.engine.hdfs;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
+import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FileContext;
 import org.apache.hadoop.fs.FileSystem;
@@ -16,7 +17,7 @@ public final class MissingBlocks {
     private final Hdfs hdfs;
 
     public MissingBlocks(Hdfs local) throws IOException {
-        FileSystem files = new FilterFileSystem(FileSystem.getLocal(local.configuration())) {
+        FileSystem files = new FilterFileSystem(FileSystem.getLocal(new Configuration())) {
             @Override
             public FSDataInputStream open(Path path, int bufferSize) throws IOException {
                 if (names.contains(path.getName())) {
@@ -25,7 +26,7 @@ public final class MissingBlocks {
                 return super.open(path, bufferSize);
             }
         };
-        this.hdfs = new Hdfs(local.root(), files, FileContext.getLocalFSFileContext()::rename);
+        this.hdfs = new Hdfs(local.root(), new HadoopStore(local.root(), files, FileContext.getLocalFSFileContext()));
     }
 
     public Hdfs hdfs() {

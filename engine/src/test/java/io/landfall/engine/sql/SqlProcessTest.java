@@ -377,7 +377,23 @@ class SqlProcessTest {
         try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:")) {
             assertThat("DuckDB " + duckdb.getMetaData().getDatabaseProductVersion())
                     .isEqualTo(SqlInputs.ENGINE);
+            assertThat(duckdb.getClass()
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .getPath())
+                    .endsWith("/duckdb_jdbc-" + SqlCheck.DRIVER_VERSION + ".jar");
         }
+    }
+
+    @Test
+    void worksInAFolderWithAnApostrophe() throws Exception {
+        folder = folder.resolve("O'Brien");
+
+        SqlAnswer answer = answer("CREATE VIEW result AS SELECT *, water * 2 AS twice FROM input", false);
+
+        assertThat(answer.mistakes()).isEmpty();
+        assertThat(answer.stored()).hasSize(1);
     }
 
     @Test

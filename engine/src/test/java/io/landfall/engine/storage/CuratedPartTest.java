@@ -150,7 +150,7 @@ class CuratedPartTest {
         List<String> others = new ArrayList<>(lines.subList(lines.size() / 3, lines.size()));
         Collections.reverse(others);
         for (List<String> rows : List.of(others, lines)) {
-            try (OutputStream out = files.create(files.path(rows == lines ? name : "other-" + name))) {
+            try (OutputStream out = files.create(rows == lines ? name : "other-" + name)) {
                 CuratedPart part = new CuratedPart(out, groups, contract);
                 for (int from = 0; from < rows.size(); from += BATCH_ROWS) {
                     List<String> some = rows.subList(from, Math.min(rows.size(), from + BATCH_ROWS));

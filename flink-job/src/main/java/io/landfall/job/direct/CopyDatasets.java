@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import org.apache.hadoop.fs.Path;
 
 /** Copies the datasets that a contract reads into a temporary store: their contracts, histories and the rows that count. */
 public record CopyDatasets(Hdfs from, Hdfs to) {
@@ -74,7 +73,7 @@ public record CopyDatasets(Hdfs from, Hdfs to) {
             entry.parts(Part.Kind.CURATED).forEach(part -> paths.add(part.path()));
         }
         for (String path : paths) {
-            Path temporary = to.temporary(path);
+            String temporary = to.temporary(path);
             try (InputStream in = from.open(path);
                     OutputStream out = to.create(temporary)) {
                 in.transferTo(out);

@@ -13,8 +13,8 @@ import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.engine.check.UnstoredRows;
-import io.landfall.engine.hdfs.FileNameCodec;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.sql.SqlCheck;
 import io.landfall.engine.storage.CountingFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.FolderAtRest;
@@ -23,6 +23,7 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.claim.ClaimFiles;
+import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.generation.FileHistory;
 import io.landfall.job.ledger.CatchUp;
 import io.landfall.job.ledger.Commits;
@@ -50,8 +51,6 @@ public final class DirectJob implements AutoCloseable {
     /** Each thread holds a row group and some files in memory. */
     private static final long HEAP_PER_THREAD = 200L << 20;
 
-    private final Path folder;
-    private final Path inbox;
     private final Path store;
     private final JobSettings settings;
     private final Hdfs hdfs;
@@ -61,13 +60,12 @@ public final class DirectJob implements AutoCloseable {
 
     /** Keeps all that it writes below {@code scratch}, an existing folder that the caller removes. */
     public DirectJob(Path folder, Path scratch, Progress progress) throws IOException {
-        this.folder = folder.toAbsolutePath();
-        this.inbox = Files.createDirectory(scratch.toAbsolutePath().resolve("inbox"));
+        Path emptyInbox = Files.createDirectory(scratch.toAbsolutePath().resolve("inbox"));
         this.store = Files.createDirectory(scratch.resolve("store"));
         String root = Hdfs.scratchRoot(store);
         this.settings = new JobSettings(
                 root,
-                inbox.toString(),
+                emptyInbox.toString(),
                 Duration.ZERO,
                 Duration.ZERO,
                 Settings.of(Map.of()).bytes(Setting.RANGE_SIZE));
@@ -76,7 +74,8 @@ public final class DirectJob implements AutoCloseable {
         Runtime machine = Runtime.getRuntime();
         this.threads = Executors.newFixedThreadPool(
                 (int) Math.max(1, Math.min(machine.availableProcessors(), machine.maxMemory() / HEAP_PER_THREAD)));
-        this.claims = new ProcessClaims(settings, contracts, hdfs, threads, progress);
+        this.claims = new ProcessClaims(
+                settings, contracts, hdfs, new InboxReader(folder.toAbsolutePath()), threads, progress);
         CatchUp.beginIfNew(hdfs);
     }
 
@@ -92,13 +91,12 @@ public final class DirectJob implements AutoCloseable {
 
     /** Puts the contract of a new dataset into force. */
     public DatasetContract apply(Document document) throws IOException {
-        String dataset =
-                ContractReader.read(document.name(), document.content()).dataset();
+        DatasetContract contract = ContractReader.read(document.name(), document.content());
+        SqlCheck.requireEngine(contract);
+        String dataset = contract.dataset();
         new ApplyContracts(hdfs, Clock.systemUTC())
                 .apply(List.of(new Document(dataset + ContractReader.SUFFIX, document.content())), BY);
-        DatasetContract contract = contract(dataset);
-        Files.createSymbolicLink(FileNameCodec.path(inbox, contract.folder()), folder);
-        return contract;
+        return contract(dataset);
     }
 
     /** The contract in force, which answers may have changed. */

@@ -17,6 +17,8 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.RecentManifests;
+import io.landfall.job.landing.copy.AllInputs;
+import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.unit.LandUnit;
 import io.landfall.job.parsing.LandedFiles;
 import io.landfall.job.parsing.LandedFiles.QueuedUnit;
@@ -58,13 +60,19 @@ final class ProcessClaims implements AutoCloseable {
     private final Map<String, RowSummary> summaries = new HashMap<>();
     private final Map<String, UnstoredRows> unstored = new HashMap<>();
 
-    ProcessClaims(JobSettings settings, JobContracts contracts, Hdfs hdfs, ExecutorService threads, Progress progress) {
+    ProcessClaims(
+            JobSettings settings,
+            JobContracts contracts,
+            Hdfs hdfs,
+            InboxReader inbox,
+            ExecutorService threads,
+            Progress progress) {
         this.settings = settings;
         this.contracts = contracts;
         this.hdfs = hdfs;
         this.threads = threads;
         this.progress = progress;
-        this.landing = new LandUnit(settings, hdfs, Clock.systemUTC());
+        this.landing = new LandUnit(settings, hdfs, Clock.systemUTC(), new AllInputs(inbox, hdfs));
         this.sealing = new SealFiles(settings, hdfs, Clock.systemUTC(), this::keepSummary);
     }
 

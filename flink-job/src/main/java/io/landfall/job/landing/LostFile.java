@@ -6,6 +6,8 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.BlockMissingException;
+import io.landfall.engine.hdfs.ChecksumException;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.FileNotFoundException;
@@ -13,8 +15,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apache.hadoop.fs.ChecksumException;
-import org.apache.hadoop.hdfs.BlockMissingException;
 
 /**
  * Separates two kinds of exceptions: data of one file are missing or damaged on HDFS, which fails this file; or HDFS does

@@ -14,6 +14,7 @@ import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.hadoop.fs.FileAlreadyExistsException;
 
 /**
  * The changes of one dataset on HDFS, and their fold. The ledger files of a change are staged before it is written, and renamed

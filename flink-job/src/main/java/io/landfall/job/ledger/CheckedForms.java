@@ -18,6 +18,7 @@ import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.check.FormCells;
 import io.landfall.engine.check.FormChecks;
+import io.landfall.engine.hdfs.BlockMissingException;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.history.rows.Comparing;
@@ -32,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.hadoop.hdfs.BlockMissingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -18,6 +18,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.cell.CorrectedRow;
 import io.landfall.engine.cell.FileRecords;
 import io.landfall.engine.cell.MatchCorrections;
+import io.landfall.engine.hdfs.BlockMissingException;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.history.Rules;
@@ -40,7 +41,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.hadoop.hdfs.BlockMissingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -13,6 +13,7 @@ import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.BlockMissingException;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.ImpossibleStepException;
 import io.landfall.engine.history.Step;
@@ -33,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.hadoop.hdfs.BlockMissingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

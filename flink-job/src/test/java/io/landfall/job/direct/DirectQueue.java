@@ -4,6 +4,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
+import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.unit.LandUnit;
 import io.landfall.job.storage.SplitDone;
 import java.io.IOException;
@@ -19,7 +20,13 @@ public final class DirectQueue {
 
     public DirectQueue(JobSettings settings, JobContracts contracts) throws IOException {
         Hdfs hdfs = Hdfs.connect(settings.hdfs());
-        steps = new ProcessClaims(settings, contracts, hdfs, Executors.newDirectExecutorService(), Progress.NONE);
+        steps = new ProcessClaims(
+                settings,
+                contracts,
+                hdfs,
+                new InboxReader(settings.inbox(), hdfs),
+                Executors.newDirectExecutorService(),
+                Progress.NONE);
         landing = new LandUnit(settings, hdfs, Clock.systemUTC());
     }
 

@@ -12,15 +12,41 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.apache.parquet.ParquetReadOptions;
 import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.compression.CompressionCodecFactory;
+import org.apache.parquet.conf.PlainParquetConfiguration;
+import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.apache.parquet.io.InputFile;
 import org.xerial.snappy.Snappy;
 
 /** Decompresses Parquet pages without Hadoop's codecs and with limited memory. */
-final class ParquetCodecs implements CompressionCodecFactory {
-    private static final int MAX_PAGE = 128 << 20;
+public final class ParquetCodecs implements CompressionCodecFactory {
+    /** For files from outside. */
+    static final ParquetCodecs LIMITED = new ParquetCodecs(128 << 20);
+
+    /** For parts, whose pages are as long as Landfall has made them. */
+    public static final ParquetCodecs OWN = new ParquetCodecs(Integer.MAX_VALUE);
+
     private static final int ZSTD_WINDOW_LOG = 27;
+
+    private final int maxPage;
+
+    private ParquetCodecs(int maxPage) {
+        this.maxPage = maxPage;
+    }
+
+    /** Opens a file with these codecs and without Hadoop's configuration. The checksums of its pages are verified. */
+    public ParquetFileReader open(InputFile file) throws IOException {
+        return ParquetFileReader.open(
+                file,
+                ParquetReadOptions.builder(new PlainParquetConfiguration())
+                        .withCodecFactory(this)
+                        .withUseHadoopVectoredIo(false)
+                        .usePageChecksumVerification(true)
+                        .build());
+    }
 
     /** Decompresses a page into an array of the expected length. */
     private interface Codec {
@@ -31,25 +57,30 @@ final class ParquetCodecs implements CompressionCodecFactory {
     public BytesInputDecompressor getDecompressor(CompressionCodecName name) {
         return switch (name) {
             case UNCOMPRESSED ->
-                new Decompressor((packed, unpacked) -> {
+                new Decompressor(maxPage, (packed, unpacked) -> {
                     if (packed.length != unpacked.length) {
                         throw new IOException("the declared size of a page is wrong");
                     }
                     System.arraycopy(packed, 0, unpacked, 0, packed.length);
                 });
-            case SNAPPY -> new Decompressor(ParquetCodecs::snappy);
+            case SNAPPY -> new Decompressor(maxPage, ParquetCodecs::snappy);
             case GZIP ->
-                new Decompressor((packed, unpacked) -> stream(
-                        GzipCompressorInputStream.builder()
-                                .setInputStream(new ByteArrayInputStream(packed))
-                                .setDecompressConcatenated(true)
-                                .get(),
-                        unpacked));
+                new Decompressor(
+                        maxPage,
+                        (packed, unpacked) -> stream(
+                                GzipCompressorInputStream.builder()
+                                        .setInputStream(new ByteArrayInputStream(packed))
+                                        .setDecompressConcatenated(true)
+                                        .get(),
+                                unpacked));
             case ZSTD ->
-                new Decompressor((packed, unpacked) -> stream(
-                        new ZstdInputStreamNoFinalizer(new ByteArrayInputStream(packed)).setLongMax(ZSTD_WINDOW_LOG),
-                        unpacked));
-            case LZ4_RAW -> new Decompressor(ParquetCodecs::lz4);
+                new Decompressor(
+                        maxPage,
+                        (packed, unpacked) -> stream(
+                                new ZstdInputStreamNoFinalizer(new ByteArrayInputStream(packed))
+                                        .setLongMax(ZSTD_WINDOW_LOG),
+                                unpacked));
+            case LZ4_RAW -> new Decompressor(maxPage, ParquetCodecs::lz4);
             case LZO, BROTLI, LZ4 -> throw new UncheckedIOException(refusal(name));
         };
     }
@@ -94,7 +125,7 @@ final class ParquetCodecs implements CompressionCodecFactory {
         // no resources
     }
 
-    private record Decompressor(Codec codec) implements BytesInputDecompressor {
+    private record Decompressor(int maxPage, Codec codec) implements BytesInputDecompressor {
         @Override
         public BytesInput decompress(BytesInput bytes, int size) throws IOException {
             return BytesInput.from(unpacked(ParquetPageCheck.bytes(bytes), size));
@@ -108,12 +139,12 @@ final class ParquetCodecs implements CompressionCodecFactory {
         }
 
         private byte[] unpacked(byte[] packed, int size) throws IOException {
-            if (size < 0 || size > MAX_PAGE) {
+            if (size < 0 || size > maxPage) {
                 throw new UnreadableFileException(
                         RecordLimits.TOO_LONG,
                         Message.of("parquet.long-page")
                                 .with("bytes", Integer.toUnsignedLong(size))
-                                .with("max", MAX_PAGE));
+                                .with("max", maxPage));
             }
             byte[] unpacked = new byte[size];
             codec.unpack(packed, unpacked);

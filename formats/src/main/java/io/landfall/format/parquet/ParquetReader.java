@@ -14,9 +14,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.apache.parquet.ParquetReadOptions;
 import org.apache.parquet.column.page.PageReadStore;
-import org.apache.parquet.conf.PlainParquetConfiguration;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
@@ -76,13 +74,7 @@ public final class ParquetReader implements RecordReader {
     private ParquetFileReader open() throws IOException {
         try {
             ParquetFooterCheck.check(original);
-            return ParquetFileReader.open(
-                    new ParquetInputFile(original),
-                    ParquetReadOptions.builder(new PlainParquetConfiguration())
-                            .withCodecFactory(new ParquetCodecs())
-                            .withUseHadoopVectoredIo(false)
-                            .usePageChecksumVerification(true)
-                            .build());
+            return ParquetCodecs.LIMITED.open(new ParquetInputFile(original));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             throw classified(e);
         }
@@ -191,7 +183,7 @@ public final class ParquetReader implements RecordReader {
                 throw new IOException("a column lies outside of it");
             }
             if (wanted.containsField(chunk.getPath().toArray()[0])) {
-                new ParquetCodecs().getDecompressor(chunk.getCodec());
+                ParquetCodecs.LIMITED.getDecompressor(chunk.getCodec());
                 bytes += chunk.getTotalSize();
             }
         }

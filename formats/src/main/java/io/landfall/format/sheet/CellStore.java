@@ -1,9 +1,11 @@
 package io.landfall.format.sheet;
 
+import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.format.source.SourceChannel;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +24,9 @@ final class CellStore implements Closeable {
 
     /** Not a channel, which an interrupt of one reader would close for all. */
     private @Nullable RandomAccessFile file;
+
+    /** Windows keeps the name of an open file. There this removes it: on closing, or else at the end of the process. */
+    private Runnable removal = () -> {};
 
     /** Copies a block, and returns its number. */
     synchronized int add(byte[] block, int length) throws SourceChannel.SourceException {
@@ -60,19 +65,30 @@ final class CellStore implements Closeable {
     private RandomAccessFile file() throws IOException {
         if (file == null) {
             Path path = Files.createTempFile("landfall-cells", "");
-            try {
-                file = new RandomAccessFile(path.toFile(), "rw");
-            } finally {
-                Files.delete(path);
+            RandomAccessFile opened = new RandomAccessFile(path.toFile(), "rw");
+            file = opened;
+            if (!path.toFile().delete()) {
+                removal = () -> remove(opened, path);
+                Runtime.getRuntime().addShutdownHook(new Thread(removal));
             }
         }
         return file;
+    }
+
+    private static void remove(RandomAccessFile opened, Path path) {
+        try {
+            opened.close();
+            FolderTree.remove(path);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
     public synchronized void close() throws IOException {
         if (file != null) {
             file.close();
+            removal.run();
         }
     }
 }

@@ -28,7 +28,7 @@ public final class FolderTree {
         }
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
+                Windows.patiently(() -> Files.deleteIfExists(file));
             }
         }
     }

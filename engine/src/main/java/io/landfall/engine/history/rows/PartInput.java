@@ -1,13 +1,13 @@
 package io.landfall.engine.history.rows;
 
+import io.landfall.engine.hdfs.ChecksumException;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.HdfsStream;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import org.apache.hadoop.fs.ChecksumException;
-import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.parquet.io.DelegatingSeekableInputStream;
 import org.apache.parquet.io.InputFile;
 import org.apache.parquet.io.SeekableInputStream;
@@ -63,7 +63,7 @@ final class PartInput implements InputFile {
     @Override
     public SeekableInputStream newStream() throws IOException {
         long length = getLength();
-        FSDataInputStream in = fetch(() -> hdfs.open(path));
+        HdfsStream in = fetch(() -> hdfs.open(path));
         return new DelegatingSeekableInputStream(watched(in)) {
             @Override
             public long getPos() throws IOException {

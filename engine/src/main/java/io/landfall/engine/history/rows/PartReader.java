@@ -3,6 +3,7 @@ package io.landfall.engine.history.rows;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.rows.CellType.Kind;
+import io.landfall.format.parquet.ParquetCodecs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +15,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.apache.parquet.HadoopReadOptions;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReadStoreImpl;
@@ -40,11 +40,7 @@ final class PartReader implements AutoCloseable {
     PartReader(Hdfs hdfs, String path) {
         PartInput part = new PartInput(hdfs, path);
         this.input = part;
-        this.reader = part.decode(() -> ParquetFileReader.open(
-                part,
-                HadoopReadOptions.builder(hdfs.configuration())
-                        .usePageChecksumVerification(true)
-                        .build()));
+        this.reader = part.decode(() -> ParquetCodecs.OWN.open(part));
         this.schema = reader.getFileMetaData().getSchema();
         schema.getFields().forEach(field -> names.add(field.getName()));
         names.removeAll(Set.of(FILE_ID, GENERATION, Block.ROW));

@@ -7,6 +7,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
+import io.landfall.engine.hdfs.BlockMissingException;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apache.hadoop.hdfs.BlockMissingException;
 
 /** Reads the rows of generations. One whose parts are missing or damaged has no rows until the next change. */
 final class StoredBlocks {

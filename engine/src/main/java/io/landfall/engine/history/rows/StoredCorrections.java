@@ -11,6 +11,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.engine.cell.CorrectedRow;
 import io.landfall.engine.cell.FileRecords;
 import io.landfall.engine.cell.MatchCorrections;
+import io.landfall.engine.hdfs.BlockMissingException;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
 import io.landfall.engine.history.Rules;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.hadoop.hdfs.BlockMissingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -21,6 +21,7 @@ import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.BlockMissingException;
 import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Selection;
 import io.landfall.engine.history.VersionRows.Shared;
@@ -40,7 +41,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.hadoop.hdfs.BlockMissingException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -340,7 +340,7 @@ class StoredVersionRowsTest {
     @Test
     void takesAMissingBlockAsAnOutage() {
         PartInput input = new PartInput(data.tables.hdfs(), "part");
-        IOException missing = new BlockMissingException("part", "no DataNode has it", 0);
+        IOException missing = new BlockMissingException(new IOException("no DataNode has it"));
         assertThatThrownBy(() -> input.decode(() -> input.fetch(() -> {
                     throw missing;
                 })))

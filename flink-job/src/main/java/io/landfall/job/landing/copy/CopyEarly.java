@@ -136,7 +136,7 @@ public final class CopyEarly {
             if (made.isEmpty()) {
                 return Optional.empty();
             }
-            String path = Layout.SETTLING + "/" + made.get().temporary().getName();
+            String path = Layout.SETTLING + "/" + Hdfs.name(made.get().temporary());
             Seen seen = made.get().witness();
             return Optional.of(
                     new EarlyCopy(path, made.get().sha256(), seen.crc().getValue(), answers, inspection(seen.scan())));

@@ -2,6 +2,7 @@ package io.landfall.job.landing.copy;
 
 import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.HdfsOutput;
 import io.landfall.engine.inspection.Witness;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.InboxReader.MountException;
@@ -11,7 +12,6 @@ import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
-import org.apache.hadoop.fs.FSDataOutputStream;
 
 /** Copies one input to HDFS in one read: bytes, hashes, and whatever else looks at the bytes on their way. */
 public final class CopyFile {
@@ -36,8 +36,7 @@ public final class CopyFile {
      * @param md5 in hex, if it was asked for
      * @param witness what saw its bytes
      */
-    public record Copy<W extends Witness>(
-            org.apache.hadoop.fs.Path temporary, String sha256, Optional<String> md5, W witness) {}
+    public record Copy<W extends Witness>(String temporary, String sha256, Optional<String> md5, W witness) {}
 
     /**
      * Copies an input.
@@ -57,12 +56,12 @@ public final class CopyFile {
         MessageDigest sha256 = Hashes.digest("SHA-256");
         Optional<MessageDigest> md5 = withMd5 ? Optional.of(Hashes.digest("MD5")) : Optional.empty();
         List<MessageDigest> digests = md5.map(second -> List.of(sha256, second)).orElse(List.of(sha256));
-        org.apache.hadoop.fs.Path temporary = hdfs.temporary(target);
+        String temporary = hdfs.temporary(target);
         boolean whole = false;
         try {
             long copied = 0;
             try (InputStream in = inputs.open(input);
-                    FSDataOutputStream out = hdfs.create(temporary);
+                    HdfsOutput out = hdfs.create(temporary);
                     BlockHasher hasher = new BlockHasher(digests)) {
                 while (copied <= input.bytes()) {
                     byte[] block = hasher.emptyBlock();

@@ -8,6 +8,7 @@ import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Sha256;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.HdfsOutput;
 import io.landfall.engine.inspection.ScanInPassing;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.source.BytesOriginal;
@@ -36,7 +37,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.hadoop.fs.FSDataOutputStream;
 
 /**
  * Reads the files of a claim and keeps their untouched copies. One file streams to a file of its own; many small ones are
@@ -114,9 +114,8 @@ public final class CopyFiles {
 
     private RawCopies adopt(EarlyCopy early, Claim claim, String folder) throws IOException {
         ClaimedFile file = claim.files().get(0);
-        org.apache.hadoop.fs.Path temporary =
-                hdfs.temporary(RawCopy.single(folder).path());
-        hdfs.move(early.path(), folder + "/" + temporary.getName());
+        String temporary = hdfs.temporary(RawCopy.single(folder).path());
+        hdfs.move(early.path(), temporary);
         Optional<Inspection> inspection =
                 early.inspection().filter(any -> early.answers().equals(claim.answersFor(file)));
         return unnamed(
@@ -126,7 +125,7 @@ public final class CopyFiles {
     }
 
     /** A copy that gets its name if it is kept. */
-    private RawCopies unnamed(CopiedFile file, org.apache.hadoop.fs.Path temporary, String folder) {
+    private RawCopies unnamed(CopiedFile file, String temporary, String folder) {
         RawCopy place = RawCopy.single(folder);
         RawCopies.Keeper keeper = kept -> {
             if (kept.isEmpty()) {
@@ -136,7 +135,7 @@ public final class CopyFiles {
             hdfs.publish(temporary, place.path());
             return Map.of(file.file().key(), place);
         };
-        return new RawCopies(List.of(file), Optional.of(new RawCopy(folder + "/" + temporary.getName(), 0)), keeper);
+        return new RawCopies(List.of(file), Optional.of(new RawCopy(temporary, 0)), keeper);
     }
 
     private static RawCopies nothing(CopiedFile file) {
@@ -176,8 +175,8 @@ public final class CopyFiles {
                         file.content()))
                 .toList());
         String path = folder + "/" + tar.fileName();
-        org.apache.hadoop.fs.Path temporary = hdfs.temporary(path);
-        try (FSDataOutputStream out = hdfs.create(temporary)) {
+        String temporary = hdfs.temporary(path);
+        try (HdfsOutput out = hdfs.create(temporary)) {
             tar.write(out);
             out.hsync();
         }

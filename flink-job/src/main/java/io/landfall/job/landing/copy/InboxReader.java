@@ -31,7 +31,10 @@ public final class InboxReader implements Inputs {
     private static final long FIRST_PAUSE_MILLIS = 500;
     private static final long LONGEST_PAUSE_MILLIS = 15_000;
 
-    private static final Set<String> LOCAL = Set.of("ext4", "xfs", "btrfs", "zfs", "overlay", "tmpfs", "apfs");
+    private static final Set<String> LOCAL = Set.of("ext4", "xfs", "btrfs", "zfs", "overlay", "tmpfs", "apfs", "NTFS");
+
+    /** The folder of every dataset is the inbox itself. */
+    private static final Folders ONE_FOLDER = dataset -> "";
 
     private final Path inbox;
     private final Set<String> localTypes;
@@ -45,7 +48,7 @@ public final class InboxReader implements Inputs {
 
     /** Reads in the folders that the contracts in force name. */
     public InboxReader(String inbox, Hdfs hdfs) {
-        this(inbox, LOCAL, new JobContracts(() -> hdfs)::folderOf);
+        this(Path.of(inbox), LOCAL, new JobContracts(() -> hdfs)::folderOf);
     }
 
     /** Takes the name of a dataset for that of its folder. */
@@ -54,11 +57,16 @@ public final class InboxReader implements Inputs {
     }
 
     InboxReader(String inbox, Set<String> localTypes) {
-        this(inbox, localTypes, dataset -> dataset);
+        this(Path.of(inbox), localTypes, dataset -> dataset);
     }
 
-    private InboxReader(String inbox, Set<String> localTypes, Folders folders) {
-        this.inbox = Path.of(inbox);
+    /** Reads the files of all datasets in one folder, and does not wait for it if it is gone. */
+    public InboxReader(Path folder) {
+        this(folder, LOCAL, ONE_FOLDER);
+    }
+
+    private InboxReader(Path inbox, Set<String> localTypes, Folders folders) {
+        this.inbox = inbox;
         this.cloud = new CloudFolder(this.inbox);
         this.folders = folders;
         this.localTypes = localTypes;
@@ -233,6 +241,9 @@ public final class InboxReader implements Inputs {
     }
 
     private boolean answers() {
+        if (folders.equals(ONE_FOLDER)) {
+            return true;
+        }
         try (var entries = Files.newDirectoryStream(inbox)) {
             return entries.iterator().hasNext();
         } catch (IOException | DirectoryIteratorException e) {

@@ -68,7 +68,7 @@ public final class FileHistory {
     }
 
     private Shared shared(String dataset) {
-        return SHARED.computeIfAbsent(hdfs.path(Layout.ledger(dataset)).toString(), any -> new Shared(dataset));
+        return SHARED.computeIfAbsent(hdfs.path(Layout.ledger(dataset)), any -> new Shared(dataset));
     }
 
     /** Locked by what claims files of a dataset, so that no two versions of a file both become one generation. */

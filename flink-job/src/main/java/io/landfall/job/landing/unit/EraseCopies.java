@@ -16,7 +16,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import org.apache.hadoop.fs.Path;
 
 /** Removes what landing kept of a closed generation. Done again, it does nothing new. */
 public final class EraseCopies {
@@ -68,7 +67,7 @@ public final class EraseCopies {
         if (!hdfs.exists(copy.path())) {
             return;
         }
-        Path temporary = hdfs.temporary(copy.path());
+        String temporary = hdfs.temporary(copy.path());
         try (InputStream in = hdfs.open(copy.path());
                 OutputStream out = hdfs.create(temporary)) {
             transfer(in, out, copy.offset());

@@ -4,7 +4,9 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Sha256;
+import io.landfall.engine.hdfs.ChecksumException;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.hdfs.HdfsOutput;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
@@ -19,8 +21,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.apache.hadoop.fs.ChecksumException;
-import org.apache.hadoop.fs.FSDataOutputStream;
 
 /** Inputs that an earlier release copied to HDFS. A copy is used only if it still has its SHA-256. */
 public final class StoredInputs implements Inputs {
@@ -48,9 +48,9 @@ public final class StoredInputs implements Inputs {
         if (copy == null || !isIntact(copy, bytes)) {
             return false;
         }
-        org.apache.hadoop.fs.Path temporary = hdfs.temporary(path);
+        String temporary = hdfs.temporary(path);
         try (InputStream in = hdfs.open(copy.raw(), bytes);
-                FSDataOutputStream out = hdfs.create(temporary)) {
+                HdfsOutput out = hdfs.create(temporary)) {
             in.transferTo(out);
             out.hsync();
         }
