@@ -46,6 +46,12 @@
       <artifactId>cloudevents-core</artifactId>
     </dependency>
     <dependency>
+      <!-- A module that writes workbooks declares it itself. -->
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

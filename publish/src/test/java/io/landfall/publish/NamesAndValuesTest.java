@@ -262,7 +262,9 @@ class NamesAndValuesTest extends PublishedRowsFixture {
                 new XSSFWorkbook(outbox.resolve("wells-north/rows/a.xlsx").toFile())) {
             assertThat(workbook.getSheet("Rows").getRow(1).cellIterator())
                     .toIterable()
-                    .extracting(cell -> cell.getStringCellValue())
+                    .extracting(cell -> cell.getColumnIndex() < 10
+                            ? cell.getStringCellValue()
+                            : cell.getLocalDateTimeCellValue().toLocalTime().toString())
                     .containsExactly(
                             "a\uFFFD",
                             "x".repeat(32_765) + "…",

@@ -18,10 +18,10 @@ import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.storage.ResultParquet;
 import io.landfall.publish.table.RowsText;
-import io.landfall.publish.table.RowsWorkbook;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -170,11 +170,8 @@ public final class RowDownloads {
                 Writer text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
                 switch (kind) {
                     case "xlsx" -> {
-                        RowsWorkbook workbook = RowsWorkbook.forReaders(out, texts.language());
-                        workbook.sheet(
-                                texts.get("grid.rows"),
-                                names.stream().map(RowsWorkbook.Heading::new).toList(),
-                                result);
+                        RowsWorkbook workbook = new RowsWorkbook(out, texts.language(), true);
+                        workbook.result(texts.get("grid.rows"), names, result);
                         workbook.close(); // not after a failure: it would make a valid workbook of some rows
                     }
                     case "csv" -> RowsText.spreadsheetCsv(names, result, text.append('\uFEFF')); // Excel needs the mark

@@ -11,9 +11,9 @@ import io.landfall.bot.web.Download;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebFeature;
 import io.landfall.bot.worker.BackgroundWorker;
+import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.publish.table.RowsText;
-import io.landfall.publish.table.RowsWorkbook;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -222,12 +222,12 @@ public final class TablePages implements WebFeature {
 
     private static void write(ResultSet rows, String kind, OutputStream out) throws IOException, SQLException {
         if (kind.equals("xlsx")) {
-            RowsWorkbook workbook = new RowsWorkbook(out);
-            workbook.sheet("Rows", List.of(), rows);
+            RowsWorkbook workbook = new RowsWorkbook(out, "en", false);
+            workbook.result("Rows", RowsText.names(rows), rows);
             workbook.close(); // not after a failure: it would make a valid workbook of some rows
         } else {
             try (Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8)) {
-                RowsText.spreadsheetCsv(rows, text);
+                RowsText.spreadsheetCsv(RowsText.names(rows), rows, text);
             }
         }
     }

@@ -7,10 +7,10 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.edit.InvalidEditException;
+import io.landfall.contract.internal.table.RowWriter;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.engine.draft.Stated;
-import io.landfall.publish.table.AnswerFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +18,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -93,8 +92,6 @@ public final class CombineCommand implements Callable<Integer> {
             throw Refusal.wrongInput(e.problems().stream().map(Object::toString).collect(Collectors.joining("\n")));
         } catch (WrongInputException | InvalidEditException e) {
             throw Refusal.wrongInput(Terminal.plain(String.valueOf(e.getMessage())));
-        } catch (SQLException e) {
-            throw Refusal.broken(Terminal.plain(out + " can't be written: " + e.getMessage()));
         } finally {
             progress.end();
         }
@@ -109,8 +106,7 @@ public final class CombineCommand implements Callable<Integer> {
         return result.isComplete() ? 0 : INCOMPLETE;
     }
 
-    private Result combine(ProgressLine progress)
-            throws IOException, InterruptedException, WrongInputException, SQLException {
+    private Result combine(ProgressLine progress) throws IOException, InterruptedException, WrongInputException {
         Path files = context.folder().resolve(folder);
         if (!Files.isDirectory(files)) {
             throw new WrongInputException(
@@ -119,7 +115,7 @@ public final class CombineCommand implements Callable<Integer> {
                             : "there is no folder " + files);
         }
         Path table = target(out);
-        if (!out.contains(".") || !WriteTable.KINDS.contains(AnswerFile.kind(table))) {
+        if (!out.contains(".") || !WriteTable.KINDS.contains(RowWriter.kind(table))) {
             throw new WrongInputException("--out " + out + ": must end with .xlsx, .csv or .parquet");
         }
         Optional<Path> contractFile =

@@ -23,13 +23,11 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.arrival.FolderAtRest;
 import io.landfall.job.direct.CopyDatasets;
 import io.landfall.job.direct.DirectJob;
-import io.landfall.publish.table.AnswerFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,7 +75,7 @@ final class CombineFolder {
      * @param contractFile where the contract of the largest table is saved
      */
     Optional<Result> run(Optional<Document> given, Path out, Optional<Path> contractFile)
-            throws IOException, SQLException, InterruptedException, WrongInputException {
+            throws IOException, InterruptedException, WrongInputException {
         FolderAtRest files = new FolderAtRest(folder);
         UnpackZips zips =
                 new UnpackZips(files, given.map(document -> ContractReader.read(document.name(), document.content())));
@@ -95,12 +93,10 @@ final class CombineFolder {
 
     private Optional<Result> combine(
             Path root, FolderAtRest files, Optional<Document> given, Path out, Optional<Path> contractFile)
-            throws IOException, SQLException, InterruptedException, WrongInputException {
+            throws IOException, InterruptedException, WrongInputException {
         List<String> names = inputs(files);
         checkReplaceable(out);
-        if (!AnswerFile.kind(out).equals("parquet")) {
-            loadDuckDb();
-        }
+        checkReplaceable(WriteTable.beside(out, "rejected"));
         List<Plan> plans = given.isPresent() ? List.of(new Plan(given.get(), Set.copyOf(names))) : draft(files, names);
         try (Scratch scratch = new Scratch();
                 DirectJob job = new DirectJob(root, scratch.folder(), progress)) {
@@ -127,12 +123,12 @@ final class CombineFolder {
                 return Optional.empty();
             }
             write(writers, result, new ContractStore(job.store()));
+            scratch.checkReplaced();
             return Optional.of(result);
         }
     }
 
-    private void write(List<WriteTable> writers, Result result, ContractStore contracts)
-            throws IOException, SQLException {
+    private void write(List<WriteTable> writers, Result result, ContractStore contracts) throws IOException {
         for (int i = 0; i < writers.size(); i++) {
             Table table = writers.get(i).table();
             progress.show("Writing " + table.file().getFileName());
@@ -164,32 +160,7 @@ final class CombineFolder {
         return new Result(tables, interview.decisions(), remarks, saved);
     }
 
-    /** It unpacks its library, which takes as long as all other work on a small folder. */
-    private static void loadDuckDb() {
-        Thread loading = new Thread(
-                () -> {
-                    try {
-                        Class.forName("org.duckdb.DuckDBNative");
-                    } catch (ClassNotFoundException e) {
-                        throw new IllegalStateException(e);
-                    }
-                },
-                "load DuckDB");
-        loading.setDaemon(true);
-        loading.start();
-        // The library is marked for deletion only once it is unpacked.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> await(loading), "await DuckDB"));
-    }
-
-    private static void await(Thread thread) {
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Refuses to write over a file of the folder, unless it is an earlier result that can be made again. */
+    /** Refuses to write over a file of the folder, unless it is an earlier result that can be made again; and over an open file. */
     private void checkReplaceable(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw Refusal.wrongInput(Terminal.plain(file + " is a folder; give --out the name of a file"));
@@ -201,6 +172,7 @@ final class CombineFolder {
         if (loss != null) {
             throw Refusal.wrongInput(Terminal.plain(file + " is not replaced: " + loss));
         }
+        Scratch.checkNotOpen(file);
     }
 
     private void addUnreadable(FolderAtRest files) {

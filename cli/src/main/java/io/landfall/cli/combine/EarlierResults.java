@@ -1,7 +1,7 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.internal.table.RowWriter;
 import io.landfall.engine.storage.JoinedColumn;
-import io.landfall.publish.table.AnswerFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class EarlierResults {
     /** False for a file that can't be read: draft or landing reports that. */
     static boolean is(Path file) {
         try {
-            return switch (AnswerFile.kind(file)) {
+            return switch (RowWriter.kind(file)) {
                 case "csv" -> HEADER.matcher(firstLine(file)).find();
                 case "xlsx" -> hasBoth(sharedTexts(file), ">", "<");
                 case "parquet" -> hasBoth(footer(file), "\5", ""); // Thrift writes the length before a name

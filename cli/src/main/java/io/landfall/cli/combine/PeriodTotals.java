@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +26,11 @@ import java.util.stream.Stream;
 record PeriodTotals(List<List<Object>> columns) {
     private static final int MAX_TITLE_LENGTH = 30;
 
-    /** One grid with a line for each month; for a fixed form, one grid for each month with the form's lines. */
+    /** One grid with a line for each month; for a fixed form, grids of its lines for all months and for each. */
     static List<PeriodTotals> of(Table table, int maxFigures) {
         if (TotalRules.of(table.contract()).form().isPresent()
                 && !table.figures().isEmpty()) {
-            return table.months().keySet().stream()
-                    .map(month -> ofLines(table, month))
-                    .toList();
+            return ofForm(table);
         }
         boolean isDated = table.months().keySet().stream().anyMatch(month -> !month.isEmpty());
         List<String> months = isDated ? List.copyOf(table.months().keySet()) : List.of();
@@ -48,7 +47,20 @@ record PeriodTotals(List<List<Object>> columns) {
         return List.of(new PeriodTotals(columns));
     }
 
-    private static PeriodTotals ofLines(Table table, String month) {
+    private static List<PeriodTotals> ofForm(Table table) {
+        List<String> months = List.copyOf(table.months().keySet());
+        List<PeriodTotals> grids = new ArrayList<>();
+        if (months.size() > 1) {
+            grids.add(ofLines(table, "All months", Figure::total));
+        }
+        for (String month : months) {
+            grids.add(ofLines(
+                    table, month, figure -> Optional.ofNullable(figure.months().get(month))));
+        }
+        return grids;
+    }
+
+    private static PeriodTotals ofLines(Table table, String period, Function<Figure, Optional<BigDecimal>> inPeriod) {
         TotalRules rules = TotalRules.of(table.contract());
         List<String> lines =
                 rules
@@ -59,14 +71,12 @@ record PeriodTotals(List<List<Object>> columns) {
                         .map(line -> line.get(0))
                         .toList();
         List<List<Object>> columns = new ArrayList<>();
-        columns.add(column(month, lines.stream(), ""));
+        columns.add(column(period, lines.stream(), ""));
         Map<List<String>, BigDecimal> totals = new HashMap<>();
         for (Figure figure : table.figures()) {
-            BigDecimal total = figure.months().get(month);
-            if (total != null) {
-                totals.put(
-                        List.of(FixedForm.key(figure.unit()), figure.measure().column()), total.stripTrailingZeros());
-            }
+            List<String> cell =
+                    List.of(FixedForm.key(figure.unit()), figure.measure().column());
+            inPeriod.apply(figure).ifPresent(total -> totals.put(cell, total.stripTrailingZeros()));
         }
         BiFunction<String, String, Optional<BigDecimal>> plain =
                 (line, column) -> Optional.ofNullable(totals.get(List.of(FixedForm.key(line), column)));

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.internal.table.RowWriter;
 import io.landfall.contract.text.FormulaEscape;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.TextHead;
@@ -15,7 +16,6 @@ import io.landfall.format.record.Grid;
 import io.landfall.format.record.RecordGrid;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.ContentLimits;
-import io.landfall.publish.table.AnswerFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class ResultOrigins {
      * @param name its path below the folder that is combined, as those of the present files are
      */
     static List<String> gone(Path result, String name, Collection<String> present) throws IOException {
-        if (name.endsWith(".rejected." + AnswerFile.kind(result))) {
+        if (name.endsWith(".rejected." + RowWriter.kind(result))) {
             return List.of();
         }
         Set<String> origins = read(result);
@@ -64,7 +64,7 @@ final class ResultOrigins {
     private static Set<String> read(Path file) throws IOException {
         Set<String> origins = new HashSet<>();
         try (Container container = Container.open(new LocalFile(file), ContentLimits.DEFAULT)) {
-            switch (AnswerFile.kind(file)) {
+            switch (RowWriter.kind(file)) {
                 case "csv" ->
                     belowHeader(
                             TextHead.guess(

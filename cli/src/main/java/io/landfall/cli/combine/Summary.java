@@ -1,14 +1,14 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.table.RowWriter;
+import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Check;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Terminal;
-import io.landfall.publish.table.AnswerFile;
-import io.landfall.publish.table.RowsWorkbook;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,7 +100,7 @@ final class Summary {
 
     private static String sheets(Table table) {
         long sheets = (table.rows() + RowsWorkbook.MOST_ROWS - 1) / RowsWorkbook.MOST_ROWS;
-        return sheets > 1 && AnswerFile.kind(table.file()).equals("xlsx") ? ", on " + sheets + " sheets" : "";
+        return sheets > 1 && RowWriter.kind(table.file()).equals("xlsx") ? ", on " + sheets + " sheets" : "";
     }
 
     private String shown(Path file) {

@@ -1,6 +1,7 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.table.RowsWorkbook.Line;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
@@ -8,7 +9,6 @@ import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.reading.Check;
 import io.landfall.engine.history.rows.MonthTotals;
 import io.landfall.engine.storage.CountingFile;
-import io.landfall.publish.table.RowsWorkbook.Line;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +29,8 @@ final class TotalsSheet {
     private final List<Line> lines = new ArrayList<>();
     private final Set<String> listed = new HashSet<>();
 
-    TotalsSheet(Table table, Result result) {
+    /** The notes are about the cells of the rows. */
+    TotalsSheet(Table table, Result result, List<String> notes) {
         TotalRules rules = TotalRules.of(table.contract());
         this.table = table;
         this.tables = result.tables();
@@ -45,6 +46,7 @@ final class TotalsSheet {
                 .ifPresent(zone -> add(Line.Style.PLAIN, ZoneNames.beside(zone).english()));
         PeriodTotals.of(table, Integer.MAX_VALUE).forEach(this::add);
         sentences.missing(remarks).forEach(missing -> add(Line.Style.WARNING, missing));
+        notes.forEach(note -> add(Line.Style.WARNING, note));
         if (result.hasOpenQuestions()) {
             add(Line.Style.WARNING, "The result is not final, since a question is open.");
         }

@@ -1,6 +1,7 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.disk.Windows;
 import io.landfall.contract.text.Glob;
 import io.landfall.engine.draft.FileKind;
 import io.landfall.engine.hdfs.FileNameCodec;
@@ -28,6 +29,9 @@ import java.util.zip.ZipFile;
 
 /** Makes a folder of each zip of several tables, as the web page does. Within one file, they would not be compared with each other. */
 final class UnpackZips {
+    /** Windows also refuses some characters, and drops dots and spaces at the end of a name. */
+    private static final String NOT_ON_WINDOWS = "[\uFFFD:?*\"<>|\\p{Cntrl}]|[. ](?=/|$)";
+
     /** Windows writes names in the charset of DOS. */
     private static final Charset NAMES = Charset.forName("IBM866");
 
@@ -71,7 +75,8 @@ final class UnpackZips {
             if (zips.contains(name)) {
                 unpack(name, copy, refused);
             } else if (Files.isReadable(files.path(name))) {
-                Files.copy(files.path(name), place(copy, name), StandardCopyOption.COPY_ATTRIBUTES);
+                Path copied = Files.copy(files.path(name), place(copy, name), StandardCopyOption.COPY_ATTRIBUTES);
+                copied.toFile().setWritable(true); // Windows deletes no read-only file
             } else {
                 refused.put(name, "you may not read it");
             }
@@ -85,7 +90,7 @@ final class UnpackZips {
                 ZipFile times = new ZipFile(file.toFile(), NAMES)) {
             for (Container.Entry entry : zip.entries()) {
                 // In a listed name this character begins the code of a byte, which could be a dot or a slash.
-                String path = name + "/" + entry.name().replace('\uFFFD', '_');
+                String path = name + "/" + entry.name().replaceAll(Windows.IS_HOST ? NOT_ON_WINDOWS : "\uFFFD", "_");
                 Path target = place(copy, path);
                 try (InputStream in = zip.unpacked(entry.number())) {
                     Files.copy(in, target);

@@ -2,6 +2,7 @@ package io.landfall.cli.data;
 
 import io.landfall.cli.context.Login;
 import io.landfall.cli.context.VerbLine;
+import io.landfall.contract.internal.table.RowWriter;
 import io.landfall.contract.text.FileErrors;
 import io.landfall.publish.table.AnswerFile;
 import io.landfall.publish.table.RowsText;
@@ -72,7 +73,7 @@ public final class SqlCommand implements Callable<Integer> {
     @Override
     @SuppressWarnings("SystemOut") // this is a command
     public Integer call() throws Exception {
-        if (file.isPresent() && !AnswerFile.KINDS.contains(AnswerFile.kind(file.get()))) {
+        if (file.isPresent() && !AnswerFile.KINDS.contains(RowWriter.kind(file.get()))) {
             System.err.println(
                     "--out " + file.get() + ": the name must end with one of " + String.join(", ", AnswerFile.KINDS));
             return WRONG_INPUT;

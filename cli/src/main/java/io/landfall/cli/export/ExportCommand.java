@@ -1,7 +1,6 @@
 package io.landfall.cli.export;
 
 import io.landfall.cli.context.CommandContext;
-import io.landfall.cli.table.QueryFile;
 import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.store.ContractSet;

@@ -1,6 +1,5 @@
 package io.landfall.cli.export;
 
-import io.landfall.cli.table.QueryFile;
 import io.landfall.contract.current.FileOrder;
 import io.landfall.contract.current.KeyRule;
 import io.landfall.contract.dataset.DatasetContract;
@@ -183,6 +182,6 @@ final class ExportTables {
     private void write(String name, String query, Map<String, ZoneId> zones) throws IOException, SQLException {
         Path file = folder.resolve(name + "." + format);
         Files.createDirectories(file.getParent());
-        QueryFile.write(duckdb, query, file, format, "Rows", zones, List.of());
+        QueryFile.write(duckdb, query, file, format, zones);
     }
 }

@@ -519,6 +519,7 @@ class CombineCommandTest {
         assertThat(out.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
                 .contains(
                         "2026-03 This month Year to date Wages, 10 200 400 Fuel, 20 800 1,800 Total, 30 1,000 2,200 Average wage, 40 – –",
+                        "All months This month Year to date Wages, 10 430 460 Fuel, 20 1,600 1,800 Total, 30 2,030 2,260 Average wage, 40 – –",
                         "2026-04 This month Year to date Wages, 10 230 460");
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.cli.CommandTree;
 import io.landfall.cli.context.LocalContext;
-import io.landfall.cli.table.QueryFile;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;

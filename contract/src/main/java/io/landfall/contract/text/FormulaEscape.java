@@ -23,7 +23,10 @@ public final class FormulaEscape {
 
     /** Whether the text begins as a formula does; a negative number does so, too. */
     public static boolean isSigned(String text) {
-        return SIGNED.matcher(text).lookingAt();
+        // Writers ask for each cell, and most cells need no matcher.
+        return !text.isEmpty()
+                && !Character.isLetterOrDigit(text.charAt(0))
+                && SIGNED.matcher(text).lookingAt();
     }
 
     /** The text for a cell, before it is quoted. */

@@ -1,9 +1,12 @@
 package io.landfall.engine.storage;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.table.RowWriter;
 import io.landfall.contract.ledger.Part;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Rules;
+import io.landfall.engine.history.rows.OrderedRows;
 import io.landfall.engine.history.rows.PartColumns;
 import io.landfall.engine.history.rows.RowShape;
 import io.landfall.engine.storage.schema.PartSchema;
@@ -33,11 +36,8 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.Type;
 
-/**
- * Writes the rows that count as one Parquet file, with people's headers and the file and line of each row. Where all rows of a row group
- * count, its columns are copied as they are, without decoding them.
- */
-public final class JoinParts {
+/** The rows that count. Where all rows of a row group do, its columns are copied into Parquet without decoding them. */
+public final class JoinParts implements JoinedRows {
     private static final ParquetProperties PROPERTIES =
             ParquetProperties.builder().build();
 
@@ -45,13 +45,12 @@ public final class JoinParts {
     private final RowShape shape;
     private final boolean hasSql;
     private final Map<String, CountingFile> files = new LinkedHashMap<>();
-    private final Set<String> written = new LinkedHashSet<>();
     private final Set<String> paths = new LinkedHashSet<>();
     private final List<JoinedColumn> columns;
     private final MessageType schema;
     private final SnappyPageCompressor compressor = new SnappyPageCompressor();
 
-    /** Rows are in the order of these files, except that those of a shared part stay together. */
+    /** Rows are in the order of these files, except that those of a shared part stay together in Parquet. */
     public JoinParts(Hdfs hdfs, DatasetContract contract, List<CountingFile> counting) throws IOException {
         this.hdfs = hdfs;
         this.shape = new RowShape(new Rules(contract));
@@ -74,17 +73,36 @@ public final class JoinParts {
                 "rows", columns.stream().<Type>map(JoinedColumn::type).toList());
     }
 
+    @Override
     public List<JoinedColumn> columns() {
         return columns;
     }
 
-    /** Whether the rows that were written are in the order of their files. */
-    public boolean isInOrder() {
-        return List.copyOf(written)
-                .equals(files.keySet().stream().filter(written::contains).toList());
+    @Override
+    public long copy(RowWriter writer) throws IOException {
+        List<CountingFile> all = List.copyOf(files.values());
+        OrderedRows rows = new OrderedRows(
+                hdfs, shape, all.stream().map(CountingFile::entry).toList(), Part.Kind.CURATED, MEMORY);
+        Map<String, PrimitiveType> types = JoinedColumn.types(columns);
+        boolean hasSheets = types.containsKey(JoinedColumn.SHEET);
+        long[] count = new long[1];
+        for (int i = 0; i < all.size(); i++) {
+            CountingFile file = all.get(i);
+            rows.read(i, RowSet.ALL.minus(file.ended()), types, (number, values) -> {
+                int last = values.length - 1;
+                values[last--] = file.lines().line(number);
+                if (hasSheets) {
+                    values[last--] = file.lines().sheet(number);
+                }
+                values[last] = file.version().name();
+                writer.add(values);
+                count[0]++;
+            });
+        }
+        return count[0];
     }
 
-    /** Writes to a stream, which stays open. Returns the number of rows. */
+    @Override
     public long write(OutputStream out) throws IOException {
         ParquetFileWriter writer = CuratedPart.start(out, schema);
         long rows = 0;
@@ -125,7 +143,6 @@ public final class JoinParts {
                 CountingFile file = files.get(key);
                 if (file != null) {
                     origins.add(file, numbers, from, to);
-                    written.add(key);
                 }
             };
             only.ifPresentOrElse(key -> adding.take(key, 0, numbers.length), () -> part.eachFile(index, adding));

@@ -1,13 +1,17 @@
 package io.landfall.engine.storage;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.table.Heading;
 import io.landfall.engine.storage.schema.PartSchema;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
@@ -18,7 +22,7 @@ import org.apache.parquet.schema.Type.Repetition;
 import org.apache.parquet.schema.Types;
 
 /**
- * A column of the table that {@link JoinParts} writes.
+ * A column of {@link JoinedRows}.
  *
  * @param name in contract and parts
  * @param type has the header as its name
@@ -31,6 +35,16 @@ public record JoinedColumn(String name, PrimitiveType type) {
     /** Its name for people. No two columns have the same, whatever the case. */
     public String header() {
         return type.getName();
+    }
+
+    /** Its heading in a workbook that shows instants in a zone. */
+    public Heading heading(ZoneId zone) {
+        LogicalTypeAnnotation meaning = type.getLogicalTypeAnnotation();
+        if (meaning instanceof LogicalTypeAnnotation.TimestampLogicalTypeAnnotation time) {
+            return new Heading(header(), time.isAdjustedToUTC() ? Heading.Kind.INSTANT : Heading.Kind.TIMESTAMP, zone);
+        }
+        boolean isText = LogicalTypeAnnotation.stringType().equals(meaning);
+        return new Heading(header(), isText ? Heading.Kind.TEXT : Heading.Kind.OTHER);
     }
 
     /** The columns of some parts: those that the contract declares, what its SQL derives, and where each row came from. */
@@ -60,6 +74,12 @@ public record JoinedColumn(String name, PrimitiveType type) {
         columns.add(
                 new JoinedColumn(LINE, Types.required(PrimitiveTypeName.INT64).named(LINE)));
         return columns;
+    }
+
+    static Map<String, PrimitiveType> types(List<JoinedColumn> columns) {
+        Map<String, PrimitiveType> types = new LinkedHashMap<>();
+        columns.forEach(column -> types.put(column.name(), column.type()));
+        return types;
     }
 
     /** The type that all parts have, or else the declared one, or else text. */

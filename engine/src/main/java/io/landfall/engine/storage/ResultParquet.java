@@ -1,5 +1,7 @@
 package io.landfall.engine.storage;
 
+import io.landfall.contract.internal.table.ResultRows;
+import io.landfall.contract.internal.table.RowWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -7,12 +9,14 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnWriteStore;
 import org.apache.parquet.column.ColumnWriter;
 import org.apache.parquet.column.ParquetProperties;
@@ -22,123 +26,132 @@ import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.TimeUnit;
 import org.apache.parquet.schema.MessageType;
+import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Types;
 import org.jspecify.annotations.Nullable;
 
-/** Streams a result of PostgreSQL as Parquet, with one small row group in memory. It needs neither Hadoop nor a disk. */
-public final class ResultParquet {
+/** Streams rows as Parquet, with one small row group in memory. It needs neither Hadoop nor a disk. */
+public final class ResultParquet implements RowWriter {
     private static final long GROUP_BYTES = 8 << 20;
     private static final int PAGE_BYTES = 64 << 10;
     private static final int ROWS_BETWEEN_CHECKS = 32;
     private static final int MAX_DIGITS = 38;
 
-    /** The driver returns infinity as a year beyond this one. */
-    private static final int MAX_FINITE_YEAR = 290_000;
+    private static final ParquetProperties PROPERTIES = ParquetProperties.builder()
+            .withPageSize(PAGE_BYTES)
+            .withDictionaryEncoding(false)
+            .build();
 
-    private ResultParquet() {}
+    private final MessageType schema;
+    private final List<ColumnDescriptor> columns;
+    private final ParquetFileWriter file;
+    private ColumnChunkPageWriteStore pages;
+    private ColumnWriteStore store;
+    private long rows;
 
-    /** Writes the value of the current row, which is not NULL. */
-    private interface Copy {
-        void to(ColumnWriter writer) throws SQLException;
-    }
-
-    private record Copied(PrimitiveTypeName type, @Nullable LogicalTypeAnnotation meaning, Copy copy) {}
-
-    /** Writes all rows under these names. Decimals without a fixed scale become texts, so that they stay exact. */
-    public static void write(List<String> names, ResultSet rows, OutputStream out) throws IOException, SQLException {
-        List<Copied> columns = new ArrayList<>();
-        Types.MessageTypeBuilder fields = Types.buildMessage();
-        for (String name : names) {
-            Copied column = column(rows, columns.size() + 1);
-            columns.add(column);
-            fields.addField(Types.optional(column.type()).as(column.meaning()).named(name));
-        }
-        MessageType schema = fields.named("rows");
-        ParquetProperties properties = ParquetProperties.builder()
-                .withPageSize(PAGE_BYTES)
-                .withDictionaryEncoding(false)
-                .build();
-        ParquetFileWriter file = new ParquetFileWriter(
-                new StreamFile(out), schema, ParquetFileWriter.Mode.CREATE, GROUP_BYTES, 0, null, properties);
+    /** All columns are optional. The stream stays open. */
+    ResultParquet(MessageType schema, OutputStream out) throws IOException {
+        this.schema = schema;
+        this.columns = schema.getColumns();
+        this.file = new ParquetFileWriter(
+                new StreamFile(out), schema, ParquetFileWriter.Mode.CREATE, GROUP_BYTES, 0, null, PROPERTIES);
         file.start();
-        boolean hasRow = rows.next();
-        while (hasRow) {
-            try (ColumnChunkPageWriteStore pages = new ColumnChunkPageWriteStore(
-                            new SnappyPageCompressor(),
-                            schema,
-                            properties.getAllocator(),
-                            properties.getColumnIndexTruncateLength(),
-                            true);
-                    ColumnWriteStore store = properties.newColumnWriteStore(schema, pages)) {
-                List<ColumnWriter> writers =
-                        schema.getColumns().stream().map(store::getColumnWriter).toList();
-                long count = 0;
-                do {
-                    copyRow(rows, columns, writers);
-                    store.endRecord();
-                    count++;
-                    hasRow = rows.next();
-                } while (hasRow && (count % ROWS_BETWEEN_CHECKS != 0 || store.getBufferedSize() < GROUP_BYTES));
-                store.flush();
-                file.startBlock(count);
-                pages.flushToFileWriter(file);
-                file.endBlock();
-            }
-        }
-        file.end(Map.of());
+        beginGroup();
     }
 
-    private static void copyRow(ResultSet rows, List<Copied> columns, List<ColumnWriter> writers) throws SQLException {
-        for (int i = 0; i < columns.size(); i++) {
-            if (rows.getString(i + 1) == null) {
-                writers.get(i).writeNull(0, 0);
-            } else {
-                columns.get(i).copy().to(writers.get(i));
-            }
+    /** Writes a result of PostgreSQL under these names. Decimals without a fixed scale become texts, so that they stay exact. */
+    public static void write(List<String> names, ResultSet rows, OutputStream out) throws IOException, SQLException {
+        Types.MessageTypeBuilder fields = Types.buildMessage();
+        for (int i = 0; i < names.size(); i++) {
+            fields.addField(type(rows.getMetaData(), i + 1).named(names.get(i)));
         }
+        ResultParquet parquet = new ResultParquet(fields.named("rows"), out);
+        ResultRows.copy(rows, parquet);
+        parquet.finish();
     }
 
-    private static Copied column(ResultSet rows, int i) throws SQLException {
-        ResultSetMetaData data = rows.getMetaData();
-        Copied text = new Copied(
-                PrimitiveTypeName.BINARY,
-                LogicalTypeAnnotation.stringType(),
-                to -> to.write(Binary.fromString(rows.getString(i)), 0, 1));
-        return switch (data.getColumnTypeName(i)) {
-            case "int4", "int8" -> new Copied(PrimitiveTypeName.INT64, null, to -> to.write(rows.getLong(i), 0, 1));
-            case "float8" -> new Copied(PrimitiveTypeName.DOUBLE, null, to -> to.write(rows.getDouble(i), 0, 1));
-            case "bool" -> new Copied(PrimitiveTypeName.BOOLEAN, null, to -> to.write(rows.getBoolean(i), 0, 1));
-            case "date" ->
-                new Copied(
-                        PrimitiveTypeName.INT32,
-                        LogicalTypeAnnotation.dateType(),
-                        to -> to.write(days(rows.getObject(i, LocalDate.class)), 0, 1));
+    private static Types.PrimitiveBuilder<PrimitiveType> type(ResultSetMetaData data, int i) throws SQLException {
+        String name = data.getColumnTypeName(i);
+        boolean isDecimal = name.equals("numeric") && data.getPrecision(i) >= 1 && data.getPrecision(i) <= MAX_DIGITS;
+        return switch (name) {
+            case "int4", "int8" -> Types.optional(PrimitiveTypeName.INT64);
+            case "float8" -> Types.optional(PrimitiveTypeName.DOUBLE);
+            case "bool" -> Types.optional(PrimitiveTypeName.BOOLEAN);
+            case "date" -> Types.optional(PrimitiveTypeName.INT32).as(LogicalTypeAnnotation.dateType());
             case "time" ->
-                new Copied(
-                        PrimitiveTypeName.INT64,
-                        LogicalTypeAnnotation.timeType(false, TimeUnit.MICROS),
-                        to -> to.write(rows.getObject(i, LocalTime.class).getLong(ChronoField.MICRO_OF_DAY), 0, 1));
+                Types.optional(PrimitiveTypeName.INT64).as(LogicalTypeAnnotation.timeType(false, TimeUnit.MICROS));
             case "timestamp", "timestamptz" ->
-                new Copied(
-                        PrimitiveTypeName.INT64,
-                        LogicalTypeAnnotation.timestampType(
-                                data.getColumnTypeName(i).endsWith("tz"), TimeUnit.MICROS),
-                        to -> to.write(micros(rows.getObject(i, OffsetDateTime.class)), 0, 1));
-            case "numeric" ->
-                data.getPrecision(i) < 1 || data.getPrecision(i) > MAX_DIGITS
-                        ? text
-                        : new Copied(
-                                PrimitiveTypeName.BINARY,
-                                LogicalTypeAnnotation.decimalType(data.getScale(i), data.getPrecision(i)),
-                                to -> to.write(
-                                        Binary.fromConstantByteArray(new BigDecimal(rows.getString(i))
-                                                .unscaledValue()
-                                                .toByteArray()),
-                                        0,
-                                        1));
-            default -> text;
+                Types.optional(PrimitiveTypeName.INT64)
+                        .as(LogicalTypeAnnotation.timestampType(name.endsWith("tz"), TimeUnit.MICROS));
+            default ->
+                Types.optional(PrimitiveTypeName.BINARY)
+                        .as(
+                                isDecimal
+                                        ? LogicalTypeAnnotation.decimalType(data.getScale(i), data.getPrecision(i))
+                                        : LogicalTypeAnnotation.stringType());
         };
+    }
+
+    private void beginGroup() {
+        pages = new ColumnChunkPageWriteStore(
+                new SnappyPageCompressor(),
+                schema,
+                PROPERTIES.getAllocator(),
+                PROPERTIES.getColumnIndexTruncateLength(),
+                true);
+        store = PROPERTIES.newColumnWriteStore(schema, pages);
+        rows = 0;
+    }
+
+    @Override
+    public void add(@Nullable Object[] row) throws IOException {
+        for (int i = 0; i < row.length; i++) {
+            put(row[i], columns.get(i).getPrimitiveType(), store.getColumnWriter(columns.get(i)));
+        }
+        store.endRecord();
+        if (++rows % ROWS_BETWEEN_CHECKS == 0 && store.getBufferedSize() >= GROUP_BYTES) {
+            endGroup();
+            beginGroup();
+        }
+    }
+
+    private static void put(@Nullable Object value, PrimitiveType type, ColumnWriter to) {
+        if (value == null) {
+            to.writeNull(0, 0);
+        } else if (type.getLogicalTypeAnnotation() instanceof LogicalTypeAnnotation.StringLogicalTypeAnnotation) {
+            to.write(Binary.fromString(value instanceof BigDecimal big ? big.toPlainString() : value.toString()), 0, 1);
+        } else if (value instanceof BigDecimal number) {
+            to.write(Binary.fromConstantByteArray(number.unscaledValue().toByteArray()), 0, 1);
+        } else if (value instanceof Double number) {
+            to.write(number, 0, 1);
+        } else if (value instanceof Boolean flag) {
+            to.write(flag, 0, 1);
+        } else if (value instanceof LocalDate day) {
+            to.write(days(day), 0, 1);
+        } else if (value instanceof LocalTime time) {
+            to.write(time.getLong(ChronoField.MICRO_OF_DAY), 0, 1);
+        } else if (value instanceof LocalDateTime time) {
+            to.write(micros(time.atOffset(ZoneOffset.UTC)), 0, 1);
+        } else {
+            to.write(value instanceof OffsetDateTime time ? micros(time) : ((Number) value).longValue(), 0, 1);
+        }
+    }
+
+    private void endGroup() throws IOException {
+        if (rows > 0) {
+            store.flush();
+            file.startBlock(rows);
+            pages.flushToFileWriter(file);
+            file.endBlock();
+        }
+        store.close();
+        pages.close();
+    }
+
+    void finish() throws IOException {
+        endGroup();
+        file.end(Map.of());
     }
 
     /** Infinity is the largest number, as in DuckDB. */

@@ -6,25 +6,28 @@ import io.landfall.contract.dataset.PublishRules.Kind;
 import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.jdbc.Queries;
+import io.landfall.contract.internal.table.Heading;
+import io.landfall.contract.internal.table.ResultRows;
+import io.landfall.contract.internal.table.RowWriter;
+import io.landfall.contract.internal.table.RowsCsv;
+import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.StoredReason;
-import io.landfall.contract.text.FormulaEscape;
-import io.landfall.publish.table.RowsWorkbook;
-import io.landfall.publish.table.RowsWorkbook.Heading;
+import io.landfall.publish.table.RowsText;
 import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.Target;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,9 +38,6 @@ import java.util.stream.Stream;
 
 /** Writes rows as people want them, in the language and with the numbers of its readers. */
 final class RowsFile {
-    /** Spreadsheets need it to know the charset of CSV. */
-    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
-
     private static final String RUSSIAN = "ru";
 
     /** So many cells fit the memory at once: in a row group of Parquet, or as a whole file. */
@@ -195,12 +195,7 @@ final class RowsFile {
         switch (kind) {
             case XLSX -> workbook(file, dataset);
             case CSV -> csv(file, dataset.rules().exactCsv());
-            case PARQUET ->
-                copy(
-                        names(),
-                        file,
-                        "FORMAT parquet, COMPRESSION zstd, ROW_GROUP_SIZE "
-                                + Math.min(MAX_GROUP_ROWS, MAX_CELLS_IN_MEMORY / columns.size()));
+            case PARQUET -> parquet(file);
         }
         return file;
     }
@@ -211,81 +206,60 @@ final class RowsFile {
         UnaryOperator<String> title = name -> titles.getOrDefault(name, name);
         UnaryOperator<String> titlesOfKey =
                 names -> Stream.of(names.split(", ", -1)).map(title).collect(Collectors.joining(", "));
-        try (OutputStream out = Files.newOutputStream(file);
-                RowsWorkbook workbook =
-                        dataset.rules().titles() ? RowsWorkbook.forReaders(out, language) : new RowsWorkbook(out)) {
-            try (PreparedStatement select =
-                            parts.duckdb().prepareStatement(selectGood(LocalParts.forJava(columns.keySet(), columns)));
-                    ResultSet rows = select.executeQuery()) {
-                workbook.sheet(
-                        isRussian ? "Строки" : "Rows",
-                        columns.keySet().stream()
-                                .map(name -> new Heading(title.apply(name), dataset.zoneOf(name)))
-                                .toList(),
-                        rows);
-            }
+        try (RowsWorkbook workbook = new RowsWorkbook(
+                        Files.newOutputStream(file), language, dataset.rules().titles());
+                Statement select = parts.duckdb().createStatement()) {
+            ResultSet rows = select.executeQuery(selectGood(LocalParts.forJava(columns.keySet(), columns)));
+            List<String> names = columns.keySet().stream().map(title).toList();
+            ResultRows.copy(
+                    rows,
+                    workbook.table(isRussian ? "Строки" : "Rows", ResultRows.headings(names, rows, dataset::zoneOf)));
             if (!rejected.isEmpty()) {
-                List<Heading> headings = new ArrayList<>();
-                if (isOfMany) {
-                    headings.add(new Heading(isRussian ? "Файл" : "File"));
-                }
-                headings.add(new Heading(isRussian ? "Строка файла" : "Line"));
-                headings.add(new Heading(isRussian ? "Столбец" : "Column", titlesOfKey));
-                headings.add(new Heading(isRussian ? "Значение" : "Value"));
-                headings.add(new Heading(isRussian ? "Причина" : "Reason", this::reason));
-                headings.add(new Heading(isRussian ? "Запись" : "Record"));
-                String coded = parts.columns(rejected).containsKey("coded") ? "coded" : "NULL"; // parts of 1.0 lack it
-                String cells = (isOfMany ? "_name, " : "") + "line, \"column\", value, concat(" + coded
-                        + ", chr(10), reason), raw";
-                try (PreparedStatement select =
-                                parts.duckdb().prepareStatement(select(cells, rejected, "_name, _row"));
-                        ResultSet rows = select.executeQuery()) {
-                    workbook.sheet(isRussian ? "Отклонённые" : "Rejected", headings, rows);
-                }
+                addRejected(workbook, select, titlesOfKey);
             }
         }
     }
 
-    /** Russian spreadsheets expect a comma in numbers, and a semicolon between cells. */
-    private void csv(Path file, boolean isExact) throws IOException, SQLException {
+    private void addRejected(RowsWorkbook workbook, Statement select, UnaryOperator<String> titles)
+            throws IOException, SQLException {
         boolean isRussian = language.equals(RUSSIAN);
-        String cells = columns.entrySet().stream()
-                .map(column -> csvCell(column.getKey(), column.getValue(), isExact) + " AS "
-                        + Queries.quoted(isExact ? column.getKey() : FormulaEscape.escape(column.getKey())))
-                .collect(Collectors.joining(", "));
-        Path text = parts.file("text.csv");
-        copy(cells, text, "FORMAT csv, HEADER, DELIMITER '" + (isRussian ? ";" : ",") + "'");
-        try (OutputStream out = Files.newOutputStream(file)) {
-            out.write(BYTE_ORDER_MARK);
-            Files.copy(text, out);
-        }
-        Files.delete(text);
+        List<String> names = isRussian
+                ? List.of("Файл", "Строка файла", "Столбец", "Значение", "Причина", "Запись")
+                : List.of("File", "Line", "Column", "Value", "Reason", "Record");
+        int first = isOfMany ? 0 : 1;
+        RowWriter sheet = workbook.table(
+                isRussian ? "Отклонённые" : "Rejected",
+                names.stream()
+                        .skip(first)
+                        .map(name -> new Heading(name, Heading.Kind.TEXT))
+                        .toList());
+        String coded = parts.columns(rejected).containsKey("coded") ? "concat(coded)" : "''"; // parts of 1.0 lack it
+        String cells = "_name, line, \"column\", value, concat(reason), raw, " + coded;
+        ResultRows.copy(select.executeQuery(select(cells, rejected, "_name, _row")), row -> {
+            row[2] = row[2] instanceof String column ? titles.apply(column) : null;
+            row[4] = StoredReason.read((String) row[4], (String) row[6]).in(language);
+            sheet.add(Arrays.copyOfRange(row, first, names.size()));
+        });
     }
 
-    private String csvCell(String column, String type, boolean isExact) {
-        String name = Queries.quoted(column);
-        if (type.equals("VARCHAR") && !isExact) {
-            return FormulaEscape.escapeInSql(name);
+    private void csv(Path file, boolean isExact) throws IOException, SQLException {
+        RowsCsv.Dialect dialect = language.equals(RUSSIAN) ? RowsCsv.Dialect.RUSSIAN_FILE : RowsCsv.Dialect.FILE;
+        try (Writer out = Files.newBufferedWriter(file)) {
+            out.write('\uFEFF'); // spreadsheets know the charset by it
+            RowsText.csvFile(parts.duckdb(), selectGood(names()), columns, dialect, isExact, out);
         }
-        boolean hasPoint = type.startsWith("DECIMAL") || type.equals("DOUBLE");
-        return language.equals(RUSSIAN) && hasPoint ? "replace(CAST(" + name + " AS VARCHAR), '.', ',')" : name;
     }
 
-    private void copy(String cells, Path file, String options) throws IOException, SQLException {
+    private void parquet(Path file) throws IOException, SQLException {
         try (Statement statement = parts.duckdb().createStatement()) {
-            statement.execute("COPY (" + selectGood(cells) + ") TO '" + file + "' (" + options + ")");
+            statement.execute("COPY (" + selectGood(names()) + ") TO '" + file
+                    + "' (FORMAT parquet, COMPRESSION zstd, ROW_GROUP_SIZE "
+                    + Math.min(MAX_GROUP_ROWS, MAX_CELLS_IN_MEMORY / columns.size()) + ")");
         }
     }
 
     private String names() {
         return columns.keySet().stream().map(Queries::quoted).collect(Collectors.joining(", "));
-    }
-
-    /** A reason in the workbook's language, from a line of JSON and the English text. */
-    private String reason(String stored) {
-        int end = stored.indexOf('\n');
-        return StoredReason.read(stored.substring(end + 1), stored.substring(0, end))
-                .in(language);
     }
 
     /** Sorts only if needed, because sorting many wide rows exceeds the memory. */

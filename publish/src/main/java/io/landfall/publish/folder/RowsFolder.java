@@ -1,7 +1,7 @@
 package io.landfall.publish.folder;
 
 import io.landfall.contract.dataset.PublishRules.Kind;
-import io.landfall.publish.table.RowsWorkbook;
+import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.publish.targets.StoredText;
 import io.landfall.publish.targets.Target;
 import io.landfall.publish.targets.UnpublishableException;

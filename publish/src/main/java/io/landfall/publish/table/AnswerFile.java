@@ -1,5 +1,7 @@
 package io.landfall.publish.table;
 
+import io.landfall.contract.internal.table.RowWriter;
+import io.landfall.contract.internal.table.RowsWorkbook;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Writes the answer to a question to a file, whose ending says how. */
 public final class AnswerFile {
@@ -23,24 +24,18 @@ public final class AnswerFile {
 
     private AnswerFile() {}
 
-    /** The ending of a file's name. */
-    public static String kind(Path file) {
-        String name = String.valueOf(file.getFileName());
-        return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-    }
-
     /** Writes all rows; an older file of this name is there until all of them are. */
     public static void write(ResultSet rows, Path file) throws IOException, SQLException {
         Path part = file.resolveSibling("." + file.getFileName() + ".part");
         try {
-            switch (kind(file)) {
+            switch (RowWriter.kind(file)) {
                 case "xlsx" -> {
-                    try (RowsWorkbook workbook = new RowsWorkbook(Files.newOutputStream(part))) {
-                        workbook.sheet("Rows", List.of(), rows);
+                    try (RowsWorkbook workbook = new RowsWorkbook(Files.newOutputStream(part), "en", false)) {
+                        workbook.result("Rows", RowsText.names(rows), rows);
                     }
                 }
                 case "parquet" -> parquet(rows, part);
-                default -> text(rows, part, kind(file));
+                default -> text(rows, part, RowWriter.kind(file));
             }
             Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
@@ -51,7 +46,7 @@ public final class AnswerFile {
     private static void text(ResultSet rows, Path part, String kind) throws IOException, SQLException {
         try (Writer out = Files.newBufferedWriter(part, StandardCharsets.UTF_8)) {
             if (kind.equals("csv")) {
-                RowsText.spreadsheetCsv(rows, out);
+                RowsText.spreadsheetCsv(RowsText.names(rows), rows, out);
             } else {
                 RowsText.json(rows, out);
             }

@@ -1,23 +1,26 @@
 package io.landfall.publish.table;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.landfall.contract.text.FormulaEscape;
+import io.landfall.contract.internal.jdbc.Queries;
+import io.landfall.contract.internal.table.RowsCsv;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
+import org.duckdb.DuckDBChunkedResult;
+import org.duckdb.DuckDBPreparedStatement;
+import org.duckdb.DuckDBReadableVector;
 
 /** Writes results for other programs. */
 public final class RowsText {
     /** Rounds fractions to 15 digits, so that 0.1 + 0.2 is 0.3 for people. Files have all digits. */
     public static final String FOR_PEOPLE = "SET extra_float_digits = 0";
-
-    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",\\r\\n]");
 
     private RowsText() {}
 
@@ -41,41 +44,57 @@ public final class RowsText {
 
     /** CSV with a header and exact texts. Missing values are nothing, and empty texts are {@code ""}. */
     public static void csv(ResultSet rows, Appendable out) throws SQLException, IOException {
-        writeCsv(names(rows), rows, out, UnaryOperator.identity());
+        copy(rows, new RowsCsv(out, RowsCsv.Dialect.ANSWER, true, names(rows)));
     }
 
-    /** The same CSV, in which no text or name is a {@linkplain FormulaEscape formula}. */
-    public static void spreadsheetCsv(ResultSet rows, Appendable out) throws SQLException, IOException {
-        spreadsheetCsv(names(rows), rows, out);
-    }
-
-    /** The same with other headers. */
+    /** The same CSV under these headers, in which no text or header is a formula. */
     public static void spreadsheetCsv(List<String> headers, ResultSet rows, Appendable out)
             throws SQLException, IOException {
-        writeCsv(headers, rows, out, FormulaEscape::escape);
+        copy(rows, new RowsCsv(out, RowsCsv.Dialect.ANSWER, false, headers));
     }
 
-    private static void writeCsv(List<String> headers, ResultSet rows, Appendable out, UnaryOperator<String> escape)
-            throws SQLException, IOException {
-        List<String> names = headers.stream().map(escape).map(RowsText::quoted).toList();
+    private static void copy(ResultSet rows, RowsCsv csv) throws SQLException, IOException {
         List<Boolean> numbers = numbers(rows);
-        out.append(String.join(",", names)).append('\n');
         while (rows.next()) {
-            for (int i = 0; i < names.size(); i++) {
-                String value = rows.getString(i + 1);
-                out.append(i == 0 ? "" : ",");
-                if (value != null) {
-                    out.append(numbers.get(i) ? value : quoted(escape.apply(value)));
-                }
-            }
-            out.append('\n');
+            csv.addSpelled(i -> rows.getString(i + 1), numbers);
         }
     }
 
-    private static String quoted(String value) {
-        return value.isEmpty() || NEEDS_QUOTES.matcher(value).find()
-                ? "\"" + value.replace("\"", "\"\"") + "\""
-                : value;
+    /** Streams a query of DuckDB, whose columns have these types, as CSV. Russian spreadsheets expect a comma in numbers. */
+    public static void csvFile(
+            Connection duckdb,
+            String query,
+            Map<String, String> types,
+            RowsCsv.Dialect dialect,
+            boolean isExact,
+            Appendable out)
+            throws SQLException, IOException {
+        List<String> cells = new ArrayList<>();
+        types.forEach((name, type) -> {
+            String text = Queries.quoted(name) + "::VARCHAR";
+            boolean hasComma = dialect == RowsCsv.Dialect.RUSSIAN_FILE && type.matches("DECIMAL.*|DOUBLE");
+            cells.add(hasComma ? "replace(" + text + ", '.', ',')" : text);
+        });
+        List<Boolean> plain =
+                types.values().stream().map(type -> !type.equals("VARCHAR")).toList();
+        RowsCsv csv = new RowsCsv(out, dialect, isExact, List.copyOf(types.keySet()));
+        long missing = new Queries(duckdb).number("SELECT count(*) FROM (" + query + ")");
+        try (PreparedStatement select =
+                        duckdb.prepareStatement("SELECT " + String.join(", ", cells) + " FROM (" + query + ")");
+                DuckDBChunkedResult result =
+                        select.unwrap(DuckDBPreparedStatement.class).query()) {
+            DuckDBReadableVector[] vectors = new DuckDBReadableVector[cells.size()];
+            while (result.nextChunk()) {
+                Arrays.setAll(vectors, result.chunk()::vector);
+                for (long next = 0; next < result.chunk().rowCount(); next++, missing--) {
+                    long row = next;
+                    csv.addSpelled(i -> vectors[i].isNull(row) ? null : vectors[i].getString(row), plain);
+                }
+            }
+        }
+        if (missing != 0) { // if the query fails after its first rows, the driver only ends the result
+            throw new SQLException(missing + " rows could not be read");
+        }
     }
 
     /** One JSON object a line. */

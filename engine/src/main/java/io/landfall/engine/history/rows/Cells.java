@@ -5,9 +5,11 @@ import io.landfall.format.record.ShortestDecimal;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One column of a block. A cell is missing, a number, or a text. A column of any type can have texts: they are values of an earlier
@@ -108,6 +110,28 @@ final class Cells {
             case TIME -> Micros.time(numbers[row]).format(DateTimeFormatter.ISO_LOCAL_TIME);
             case LOCAL_TIMESTAMP -> Micros.time(numbers[row]).format(DateTimeFormatter.ISO_LOCAL_DATE_TIME);
             case INSTANT -> Micros.time(numbers[row]).toInstant(ZoneOffset.UTC).toString();
+        };
+    }
+
+    /** The value for a writer of rows. SQL may give the time 24:00. */
+    @Nullable
+    Object value(int row) {
+        if (missing[row]) {
+            return null;
+        }
+        return switch (isText(row) ? CellType.Kind.TEXT : type.kind()) {
+            case TEXT -> text(row);
+            case EXACT ->
+                type.scale() == 0 ? Long.valueOf(numbers[row]) : BigDecimal.valueOf(numbers[row], type.scale());
+            case DOUBLE -> Double.longBitsToDouble(numbers[row]);
+            case BOOLEAN -> numbers[row] != 0;
+            case DATE -> LocalDate.ofEpochDay(numbers[row]);
+            case TIME ->
+                numbers[row] == Micros.PER_DAY
+                        ? LocalTime.MAX
+                        : Micros.time(numbers[row]).toLocalTime();
+            case LOCAL_TIMESTAMP -> Micros.time(numbers[row]);
+            case INSTANT -> Micros.time(numbers[row]).atOffset(ZoneOffset.UTC);
         };
     }
 

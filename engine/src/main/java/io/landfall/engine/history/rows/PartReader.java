@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnReader;
@@ -94,8 +95,8 @@ final class PartReader implements AutoCloseable {
         return reader.getFooter();
     }
 
-    /** All rows, by the key of their generation. */
-    Map<String, List<Block>> byFile() {
+    /** The rows of some generations, by their keys. */
+    Map<String, List<Block>> byFile(Predicate<String> isWanted) {
         Map<String, List<Block>> files = new HashMap<>();
         each(RowSet.ALL, block -> {
             Cells ids = block.fetch(FILE_ID);
@@ -105,9 +106,11 @@ final class PartReader implements AutoCloseable {
                 if (to == block.size()
                         || generations[to] != generations[from]
                         || !Arrays.equals(ids.bytes(to), ids.bytes(from))) {
-                    files.computeIfAbsent(ids.text(from) + "-g" + generations[from], any -> new ArrayList<>())
-                            .add(block.select(IntStream.range(from, to).toArray())
-                                    .detached());
+                    String key = ids.text(from) + "-g" + generations[from];
+                    if (isWanted.test(key)) {
+                        Block own = block.select(IntStream.range(from, to).toArray());
+                        files.computeIfAbsent(key, any -> new ArrayList<>()).add(own.detached());
+                    }
                     from = to;
                 }
             }
@@ -161,7 +164,7 @@ final class PartReader implements AutoCloseable {
                 .getColumnReader(one.getColumns().get(0));
     }
 
-    private static CellType typeOf(PrimitiveType type) {
+    static CellType typeOf(PrimitiveType type) {
         LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
         if (logical instanceof LogicalTypeAnnotation.DecimalLogicalTypeAnnotation decimal) {
             return new CellType(Kind.EXACT, decimal.getScale());

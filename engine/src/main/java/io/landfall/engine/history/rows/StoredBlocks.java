@@ -205,7 +205,7 @@ final class StoredBlocks {
                     reader.each(rows, consumer);
                     return;
                 }
-                files = reader.byFile();
+                files = reader.byFile(any -> true);
             }
             decoded.put(
                     part.path(),
