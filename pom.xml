@@ -28,6 +28,7 @@
     <module>deploy/deployer</module>
     <module>deploy/local</module>
     <module>cli</module>
+    <module>deploy/combine</module>
     <module>deploy/images</module>
     <module>testing/fuzz</module>
     <module>testing/system</module>

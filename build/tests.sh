@@ -45,7 +45,7 @@ build_inputs() {
 describe_build() {
   echo "$java $*"
   build_inputs | sort
-  printf '%s\n' {*,*/*}/target/{*.jar,test-classes}
+  printf '%s\n' {*,*/*}/target/{*.jar,test-classes} target/*.{jar,cmd}
 }
 
 # Maven would miss a file that came back with its old time, as from cp -p.

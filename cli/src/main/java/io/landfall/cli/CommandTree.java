@@ -39,13 +39,11 @@ import io.landfall.cli.start.StatusCommand;
 import io.landfall.cli.start.UpCommand;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.NearestName;
-import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.report.ReportMain;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,8 +55,6 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** All verbs of {@code ./landfall}. A call builds only the branch of its verb, and so loads only the libraries of that verb. */
 public final class CommandTree {
-    private static final int HELP_WIDTH = 100;
-
     private final CommandContext context;
     private final @Nullable LocalContext local;
     private final Needs available;
@@ -104,21 +100,11 @@ public final class CommandTree {
     }
 
     private CommandLine line(List<String> words) throws IOException {
-        CommandLine root = new CommandLine(CommandSpec.create().name("./landfall"));
+        List<CommandLine> verbs = new ArrayList<>();
         for (String word : words) {
-            CommandLine verb = verb(word);
-            verb.getCommandSpec().name(word);
-            root.addSubcommand(verb).setExpandAtFiles(verb.isExpandAtFiles()); // picocli asks the root
+            verbs.add(verb(word).setCommandName(word));
         }
-        Terminal terminal = context.terminal();
-        return root.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
-                .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
-                .setExecutionExceptionHandler((failure, command, parsed) -> terminal.report(
-                        failure instanceof InvalidSettingsException
-                                ? Refusal.wrongInput(String.valueOf(failure.getMessage()))
-                                : failure))
-                .setUsageHelpWidth(HELP_WIDTH)
-                .setUsageHelpAutoWidth(terminal.isLive());
+        return VerbLine.root(context.terminal(), verbs);
     }
 
     private CommandLine verb(String typed) throws IOException {

@@ -1,6 +1,7 @@
 package io.landfall.cli;
 
 import io.landfall.cli.Word.Needs;
+import io.landfall.cli.context.ToolContext;
 import io.landfall.contract.command.Verb;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,11 +55,16 @@ final class Overview {
                 + "\nEvery verb has --help. Settings are environment variables or lines in .env; see .env.example.\n";
     }
 
+    static String jar() {
+        return text(List.of(new Group("Verbs", "combine draft check try")), Needs.LIBRARIES, "  %-8s %s\n")
+                + "  help     Show this, or the options of a verb\n  version  Print the version";
+    }
+
     private static String text(List<Group> groups, Needs available, String lineFormat) {
         StringBuilder text = new StringBuilder("""
-                Usage: ./landfall <verb> [options]
+                Usage: %s <verb> [options]
                 Turns the files that people send into checked tables, totals and reports.
-                """);
+                """.formatted(ToolContext.program()));
         for (Group group : groups) {
             List<String> words = group.words(available);
             if (!words.isEmpty()) {

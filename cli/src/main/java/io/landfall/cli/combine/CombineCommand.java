@@ -1,6 +1,7 @@
 package io.landfall.cli.combine;
 
 import io.landfall.cli.context.StatedOptions;
+import io.landfall.cli.context.SystemConsole;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.dataset.ContractReader;
@@ -15,7 +16,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -132,7 +132,7 @@ public final class CombineCommand implements Callable<Integer> {
         Interview.Mode mode = yes
                 ? Interview.Mode.RECOMMENDED
                 : context.interactive() ? Interview.Mode.ASK : Interview.Mode.LEAVE_OPEN;
-        BufferedReader lines = new BufferedReader(new InputStreamReader(keyboard, StandardCharsets.UTF_8));
+        BufferedReader lines = new BufferedReader(new InputStreamReader(keyboard, SystemConsole.charset("stdout")));
         Interview interview = new Interview(mode, stated, terminal, lines, progress);
         Predicate<Result> review =
                 json || contract.isPresent() ? any -> true : new Review(terminal, interview)::accepts;

@@ -1,5 +1,6 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.internal.disk.Windows;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.message.Message;
@@ -194,8 +195,8 @@ final class Interview implements Questions {
                 terminal.complain("");
                 return chosen;
             }
-            terminal.complain(
-                    "Type the number of an answer. Ctrl-D leaves the remaining questions open, and Ctrl-C stops.");
+            terminal.complain("Type the number of an answer. " + (Windows.IS_HOST ? "Ctrl-Z" : "Ctrl-D")
+                    + " leaves the remaining questions open, and Ctrl-C stops.");
         }
     }
 

@@ -7,6 +7,8 @@ import java.io.PrintStream;
 /** One line on the error stream that shows what is going on; nothing unless that is a terminal. */
 final class ProgressLine implements Progress {
     private static final int WIDTH = 24;
+    private static final int MAX_LENGTH = 60;
+    private static final String ERASE = "\r" + " ".repeat(MAX_LENGTH) + "\r"; // Windows has no escape sequences
 
     private final PrintStream err;
     private boolean isLive;
@@ -37,13 +39,13 @@ final class ProgressLine implements Progress {
                 + 100 * Math.min(done, all) / all + " %");
     }
 
-    /** Shows a text in place of the last one. The terminal cuts a long one, since a wrapped one could not be drawn over. */
+    /** Shows a text in place of the last one. A long one is cut, since a wrapped one could not be drawn over. */
     synchronized void show(String text) {
         if (isStopped) {
             Scratch.awaitExit(); // no question or result may follow
         }
         if (isLive && !text.equals(shown)) {
-            err.print("\r\u001b[2K\u001b[?7l" + Terminal.plain(text) + "\u001b[?7h");
+            err.print(ERASE + Terminal.plain(text.substring(0, Math.min(text.length(), MAX_LENGTH))));
             err.flush();
             shown = text;
         }
@@ -63,7 +65,7 @@ final class ProgressLine implements Progress {
     synchronized void stop() {
         if (isLive) {
             isStopped = true;
-            err.println("\r\u001b[2KStopped.");
+            err.println((shown.isEmpty() ? "\n" : ERASE) + "Stopped.");
         }
     }
 }

@@ -13,6 +13,7 @@ import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.engine.trial.LocalFile;
 import io.landfall.format.source.UnreadableFileException;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -55,6 +56,11 @@ public record ToolContext(
                 Boolean.getBoolean("landfall.interactive"));
     }
 
+    /** What a person types before a verb. */
+    public static String program() {
+        return Boolean.getBoolean("landfall.jar") ? "java -jar landfall-combine.jar" : "./landfall";
+    }
+
     /** A file of this machine. */
     public SourceFile file(String name) throws WrongInputException {
         Path path = folder.resolve(name);
@@ -76,8 +82,9 @@ public record ToolContext(
         boolean isDatedByFolder = contract.series()
                 .filter(series -> series.date() == SeriesRules.DateSource.FOLDER)
                 .isPresent();
+        String path = name.replace(File.separatorChar, '/');
         return new SourceFile(
-                isDatedByFolder ? name : file.name(), file.original(), file.arrivedAt(), companions.parameters(), hdfs);
+                isDatedByFolder ? path : file.name(), file.original(), file.arrivedAt(), companions.parameters(), hdfs);
     }
 
     /** Something that wrong input can prevent. */

@@ -60,8 +60,8 @@ public final class CheckCommand implements Callable<Integer> {
         if (files.isEmpty()) {
             contracts.addAll(ContractReader.readFolder(context.datasets()));
             if (contracts.isEmpty()) {
-                throw new WrongInputException(
-                        context.datasets() + " holds no contract; ./landfall draft <file> proposes one");
+                throw new WrongInputException(context.datasets() + " holds no contract; " + ToolContext.program()
+                        + " draft <file> proposes one");
             }
         }
         for (String file : files) {

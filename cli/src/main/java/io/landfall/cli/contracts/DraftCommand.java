@@ -15,6 +15,7 @@ import io.landfall.engine.question.DraftQuestions;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class DraftCommand implements Callable<Integer> {
 
-    private static final Pattern CONTRACT = Pattern.compile("(?:.*/)?([a-z][a-z0-9-]{0,63})\\.odcs\\.yaml");
+    private static final Pattern CONTRACT = Pattern.compile("(?:.*[/\\\\])?([a-z][a-z0-9-]{0,63})\\.odcs\\.yaml");
 
     private static final int MAX_FILES = 5;
 
@@ -146,12 +147,12 @@ public final class DraftCommand implements Callable<Integer> {
             throw new WrongInputException("not every file would be stored whole");
         }
         String name = draft.contract().dataset();
-        context.err()
-                .println(
-                        out.isPresent()
-                                ? "./landfall apply puts the contract into force; then put files into inbox/" + name
-                                        + "/"
-                                : "To use the contract, add --out datasets/" + name + ".odcs.yaml");
+        boolean isJar = Boolean.getBoolean("landfall.jar");
+        String save = "To use the contract, add --out " + (isJar ? "" : "datasets/") + name + ".odcs.yaml";
+        String use = isJar
+                ? "To use it: " + ToolContext.program() + " combine <folder> --out all.xlsx --contract <this file>"
+                : "./landfall apply puts the contract into force; then put files into inbox/" + name + "/";
+        context.err().println(out.isPresent() ? use : save);
     }
 
     /** Of many files, prints those that most need attention, and the sum of all. */
@@ -170,7 +171,8 @@ public final class DraftCommand implements Callable<Integer> {
             long faulty = trials.stream().filter(DraftCommand::hasFault).count();
             PrintStream err = context.err();
             err.printf(Locale.ROOT, "All %,d files: %,d of %,d rows pass.%n", files.size(), rows - rejected, rows);
-            err.println("Files with rejected rows or failed checks: " + faulty + ". ./landfall try shows every file.");
+            err.println("Files with rejected rows or failed checks: " + faulty + ". " + ToolContext.program()
+                    + " try shows every file.");
         }
     }
 
@@ -200,7 +202,9 @@ public final class DraftCommand implements Callable<Integer> {
         List<SourceFile> files = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
             SourceFile file = context.file(names.get(i));
-            String name = common.relativize(paths.get(i)).toString();
+            String name = (paths.get(i).startsWith(common) ? common.relativize(paths.get(i)) : paths.get(i))
+                    .toString()
+                    .replace(File.separatorChar, '/');
             files.add(new SourceFile(name, file.original(), file.arrivedAt(), file.parameters(), file.hdfs()));
         }
         return files;

@@ -92,7 +92,7 @@ public final class TryCommand implements Callable<Integer> {
 
     private void run() throws WrongInputException, IOException {
         if (files.isEmpty() == (last == null)) {
-            throw new WrongInputException("give a contract, and files or --last; ./landfall try --help");
+            throw new WrongInputException("give a contract, and files or --last; see --help");
         }
         if (!shown.matches("all|\\d{1,9}")) {
             throw new WrongInputException("--rows " + shown + ": must be a number of rows, or all");

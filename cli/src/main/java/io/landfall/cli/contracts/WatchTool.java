@@ -37,7 +37,7 @@ final class WatchTool {
             if (!now.equals(tried)) {
                 tried = now;
                 context.out()
-                        .println((context.interactive() ? "\u001b[H\u001b[2J" : "") + "── "
+                        .println((Boolean.getBoolean("landfall.tty") ? "\u001b[H\u001b[2J" : "") + "── "
                                 + TIME.format(context.clock().instant().atZone(ZoneId.systemDefault()))
                                 + " ── " + contract.getFileName() + " ── Ctrl+C ends it");
                 trial.run();

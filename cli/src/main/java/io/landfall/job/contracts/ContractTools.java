@@ -8,12 +8,8 @@ import io.landfall.cli.contracts.TryCommand;
 import io.landfall.cli.data.RejectsCommand;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.terminal.Terminal;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** Starts {@code draft}, {@code check}, {@code try} or {@code rejects} with settings from system properties. */
 public final class ContractTools {
@@ -29,16 +25,12 @@ public final class ContractTools {
     }
 
     static int run(ToolContext context, String... arguments) {
-        CommandLine line = VerbLine.literal(CommandSpec.create().name("./landfall"));
-        Stream.of(
-                        new DraftCommand(context),
-                        new CheckCommand(context),
-                        new TryCommand(context),
-                        new RejectsCommand(context))
-                .map(VerbLine::literal)
-                .forEach(line::addSubcommand);
-        return line.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8))
-                .setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8))
-                .execute(arguments);
+        Stream<Object> verbs = Stream.of(
+                new DraftCommand(context),
+                new CheckCommand(context),
+                new TryCommand(context),
+                new RejectsCommand(context));
+        Terminal terminal = new Terminal(context.out(), context.err(), false, false);
+        return VerbLine.root(terminal, verbs.map(VerbLine::literal).toList()).execute(arguments);
     }
 }

@@ -1,0 +1,61 @@
+package io.landfall.cli;
+
+import io.landfall.cli.combine.CombineCommand;
+import io.landfall.cli.context.SystemConsole;
+import io.landfall.cli.context.ToolContext;
+import io.landfall.cli.context.VerbLine;
+import io.landfall.cli.contracts.CheckCommand;
+import io.landfall.cli.contracts.DraftCommand;
+import io.landfall.cli.contracts.TryCommand;
+import io.landfall.contract.settings.Setting;
+import io.landfall.deployer.terminal.Refusal;
+import io.landfall.deployer.terminal.Terminal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** The command line of {@code landfall-combine.jar}: the verbs that need no installation. */
+public final class JarMain {
+    private JarMain() {}
+
+    /** {@code combine.cmd} passes its folder in the environment, since arguments lose letters outside Windows' code page. */
+    public static void main(String[] arguments) {
+        Locale.setDefault(Locale.ENGLISH); // for digits, and the messages of libraries
+        System.setProperty("landfall.jar", "true");
+        System.setProperty("picocli.disable.closures", "true");
+        Terminal terminal = SystemConsole.open(List.of(arguments).contains("--json"));
+        String dropped = System.getenv("dropped_folder");
+        String[] implied =
+                dropped == null ? new String[] {"help"} : new String[] {"combine", dropped, "--out", dropped + ".xlsx"};
+        System.exit(run(terminal, arguments.length == 0 ? implied : arguments));
+    }
+
+    private static int run(Terminal terminal, String... words) {
+        Path datasets = Path.of(System.getenv().getOrDefault(Setting.DATASETS.variable(), "."));
+        ToolContext tools = ToolContext.of(datasets, Path.of("reports"), Setting.HDFS.defaultValue(), terminal);
+        return switch (words[0]) {
+            case "combine" -> execute(new CombineCommand(tools, terminal, System.in), terminal, words);
+            case "draft" -> execute(new DraftCommand(tools), terminal, words);
+            case "check" -> execute(new CheckCommand(tools), terminal, words);
+            case "try" -> execute(new TryCommand(tools), terminal, words);
+            case "version", "--version" ->
+                print(terminal, "Landfall " + JarMain.class.getPackage().getImplementationVersion());
+            case "help", "--help", "-h" ->
+                words.length == 1 || words[1].matches("all|-.*")
+                        ? print(terminal, Overview.jar())
+                        : run(terminal, words[1], "--help");
+            default ->
+                terminal.report(
+                        Refusal.wrongInput("unknown verb '" + Terminal.plain(words[0]) + "'\n" + Overview.jar()));
+        };
+    }
+
+    private static int execute(Object command, Terminal terminal, String... words) {
+        return VerbLine.root(terminal, List.of(VerbLine.literal(command))).execute(words);
+    }
+
+    private static int print(Terminal terminal, String text) {
+        terminal.say(text);
+        return 0;
+    }
+}
