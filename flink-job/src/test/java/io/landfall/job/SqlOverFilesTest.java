@@ -19,6 +19,7 @@ import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.storage.EraseRows;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -328,6 +329,40 @@ class SqlOverFilesTest {
                 .satisfies(part -> assertThat(part.rows()).isEqualTo(9));
         assertThat(RunningJob.query("SELECT count(*) FROM " + job.parquet(entry, Part.Kind.HELD)))
                 .containsExactly("9");
+    }
+
+    @Test
+    void keepsTheFilesOfOneUnitApart() throws Exception {
+        Path prepared = Files.createDirectory(folder.resolve("prepared"));
+        Map<String, Integer> sizes = Map.of("a.csv", ROWS, "b.csv", 9, "c.csv", 20, "d.csv", 300, "e.csv", 1_000);
+        for (Map.Entry<String, Integer> each : sizes.entrySet()) {
+            Files.write(prepared.resolve(each.getKey()), file(each.getValue()));
+        }
+        job.dropAsOneUnit("wells", "", prepared);
+        LedgerEntry large = job.closed("wells", "a.csv", 1);
+        LedgerEntry refused = job.closed("wells", "b.csv", 1);
+        LedgerEntry plain = job.closed("wells", "c.csv", 1);
+        LedgerEntry warned = job.closed("wells", "d.csv", 1);
+
+        assertThat(refused.unit()).isEqualTo(large.unit());
+        assertThat(large.rows()).isEqualTo(new RowCounts(ROWS, ROWS - 12, 9, 3));
+        assertThat(refused.failure().orElseThrow().message()).endsWith("fewer than 10 rows");
+        assertThat(RunningJob.query("SELECT count(*) FROM " + job.parquet(refused, Part.Kind.HELD)))
+                .containsExactly("9");
+        assertThat(plain.notes()).noneMatch(note -> note.contains("no water"));
+        assertThat(warned.notes()).anyMatch(note -> note.contains("no water"));
+
+        new EraseRows(job.store()).erase(plain);
+        for (Part part : plain.ranges().get(0).parts()) {
+            assertThat(job.store().exists(part.path())).as(part.path()).isFalse();
+        }
+        assertThat(RunningJob.query("SELECT sum(n) FROM " + job.parquet(warned, Part.Kind.TABLE)))
+                .containsExactly("300");
+
+        assertThat(job.closed("wells", "e.csv", 1).rows()).isEqualTo(new RowCounts(1_000, 997, 2, 1));
+        String correction = "_file,_generation,_row,site,water,oil,total\ne.csv,1,1000,well 1,1,1,2\n";
+        job.drop("wells", "wells.rejects.csv", correction.getBytes(StandardCharsets.UTF_8));
+        assertThat(job.closed("wells", "e.csv", 2).rows()).isEqualTo(new RowCounts(1_000, 998, 1, 1));
     }
 
     @Test

@@ -51,7 +51,6 @@ public final class ApplySql implements AutoCloseable {
     private final Hdfs hdfs;
     private final Hdfs store;
     private final SqlProcess process;
-    private final long memory;
 
     /**
      * Reads and writes on a file system.
@@ -61,10 +60,14 @@ public final class ApplySql implements AutoCloseable {
      * @param time how long it may take for a file
      */
     public ApplySql(Hdfs hdfs, Hdfs store, long memory, Duration time) {
+        this(hdfs, store, new SqlProcess(memory, time));
+    }
+
+    /** The same with a process that may serve others too. */
+    public ApplySql(Hdfs hdfs, Hdfs store, SqlProcess process) {
         this.hdfs = hdfs;
         this.store = store;
-        this.process = new SqlProcess(memory, time);
-        this.memory = memory;
+        this.process = process;
     }
 
     /**
@@ -173,7 +176,7 @@ public final class ApplySql implements AutoCloseable {
                     file.members(),
                     file.landed().parameters(),
                     others(file.inputs(), in),
-                    memory,
+                    process.memory(),
                     false,
                     Scope.of(file.contract(), file.inputs().lookedUp(store)),
                     Optional.empty());
@@ -243,7 +246,7 @@ public final class ApplySql implements AutoCloseable {
                     List.of(),
                     rows.parameters(),
                     others(inputs, in),
-                    memory,
+                    process.memory(),
                     false,
                     Scope.of(contract, lookedUp),
                     Optional.of(subject));

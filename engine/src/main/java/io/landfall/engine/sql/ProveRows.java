@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -72,7 +71,7 @@ final class ProveRows {
     /** Looks for texts that are too long in all that was written, since a reader has a whole row in memory. */
     void checkTexts() throws SQLException, SqlMistakeException {
         String all = "parquet_metadata(" + Terms.text(folder.resolve(SqlProcess.OUT) + "/*.parquet") + ")";
-        try (Connection engine = DriverManager.getConnection("jdbc:duckdb:");
+        try (Connection engine = SqlEngine.trusted();
                 PreparedStatement select = engine.prepareStatement(
                         // texts that are short together need no closer look
                         "SELECT DISTINCT file_name FROM " + all + " WHERE type = 'BYTE_ARRAY'"
@@ -115,7 +114,7 @@ final class ProveRows {
             return new BitSet();
         }
         String rows = " FROM (SELECT _row FROM " + from + ")";
-        try (Connection engine = DriverManager.getConnection("jdbc:duckdb:")) {
+        try (Connection engine = SqlEngine.trusted()) {
             String beyond = rows + " WHERE _row IS NULL OR _row NOT BETWEEN 1 AND " + request.rows();
             if (number(engine, "SELECT count(*)" + beyond) > 0) {
                 throw unknown(number(engine, "SELECT coalesce(min(_row), 0)" + beyond));

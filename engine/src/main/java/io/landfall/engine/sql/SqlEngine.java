@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
 
 /** A DuckDB in memory that can reach nothing but the folders of one request. */
 final class SqlEngine implements Database, AutoCloseable {
@@ -46,9 +48,11 @@ final class SqlEngine implements Database, AutoCloseable {
                     .build())
             .build());
 
-    private final Connection connection;
+    private static final Set<String> CHANGING = new HashSet<>();
 
-    private final Set<String> changing = new HashSet<>();
+    private static @Nullable DuckDBConnection trusted;
+
+    private final Connection connection;
 
     /** Where each view begins that was made from a text, and what all queries read. */
     private final Map<String, Mistake> places = new LinkedHashMap<>();
@@ -59,9 +63,13 @@ final class SqlEngine implements Database, AutoCloseable {
         this.connection = connection;
     }
 
-    /** Loads the engine's code. */
-    static void load() throws SQLException {
-        DriverManager.getConnection("jdbc:duckdb:").close();
+    /** Connects to an engine that never gets the SQL of a contract. It stays, since starting one costs more than a small file. */
+    static synchronized Connection trusted() throws SQLException {
+        if (trusted == null) {
+            trusted = DriverManager.getConnection("jdbc:duckdb:;threads=2;enable_external_file_cache=false")
+                    .unwrap(DuckDBConnection.class);
+        }
+        return trusted.duplicate();
     }
 
     /**
@@ -185,13 +193,15 @@ final class SqlEngine implements Database, AutoCloseable {
     }
 
     /** Functions whose value does not only come from their arguments. */
-    private Set<String> changing() throws SQLException {
-        if (changing.isEmpty()) {
-            changing.addAll(new Queries(connection)
-                    .texts("SELECT DISTINCT function_name FROM duckdb_functions() WHERE stability <> 'CONSISTENT'"
-                            + " AND function_name NOT IN ('error', 'getvariable')"));
+    private static synchronized Set<String> changing() throws SQLException {
+        if (CHANGING.isEmpty()) {
+            try (Connection engine = trusted()) {
+                CHANGING.addAll(new Queries(engine)
+                        .texts("SELECT DISTINCT function_name FROM duckdb_functions() WHERE stability <> 'CONSISTENT'"
+                                + " AND function_name NOT IN ('error', 'getvariable')"));
+            }
         }
-        return changing;
+        return CHANGING;
     }
 
     /**

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * whatever limits the engine has. The process can be killed, and nothing else ends with it.
  * Starting it costs more than a small file does, so it stays for the next request of the same dataset.
  */
-final class SqlProcess implements AutoCloseable {
+public final class SqlProcess implements AutoCloseable {
     /** Folder of the typed rows. */
     static final String IN = "in";
 
@@ -80,9 +80,13 @@ final class SqlProcess implements AutoCloseable {
      * @param memory bytes that the engine may take
      * @param time processor time that a request may take
      */
-    SqlProcess(long memory, Duration time) {
+    public SqlProcess(long memory, Duration time) {
         this.memory = memory;
         this.time = time;
+    }
+
+    long memory() {
+        return memory;
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param sql of the contract
  * @param inputs names of the Parquet files with the typed rows, in {@link SqlProcess#IN}
- * @param isShared whether they hold rows of other files too
+ * @param isShared whether its unit has other files. It then gets one part, and inputs from release 1.2 may hold their rows too
  * @param file the generation whose rows they are
  * @param firstRows number of the first row of each of its ranges
  * @param rows how many rows it has, good or bad

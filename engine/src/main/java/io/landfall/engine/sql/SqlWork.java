@@ -54,7 +54,7 @@ public final class SqlWork {
             Json.mapper().readerFor(SqlRequest.class);
             Json.bytes(SqlAnswer.of(Mistake.general(Message.NONE)));
         });
-        SqlEngine.load();
+        SqlEngine.trusted().close();
         classes.join();
         BlockingQueue<Path> folders = new LinkedBlockingQueue<>();
         Thread work = new Thread(null, () -> serve(folders), "sql", SideBySide.STACK);

@@ -83,13 +83,15 @@ public final class ContractEffects {
                         .limit(most)
                         .toList();
         List<Message> lines = new ArrayList<>();
-        for (LedgerEntry entry : newest) {
-            try {
-                compare(contract, entry);
-            } catch (UnreadableFileException e) {
-                lines.add(Message.of("try.refused")
-                        .with("file", UntrustedText.line(entry.file().name(), LONGEST_REASON))
-                        .with("reason", e.coded().shortened()));
+        try (SqlTrial sql = new SqlTrial()) {
+            for (LedgerEntry entry : newest) {
+                try {
+                    compare(contract, entry, sql);
+                } catch (UnreadableFileException e) {
+                    lines.add(Message.of("try.refused")
+                            .with("file", UntrustedText.line(entry.file().name(), LONGEST_REASON))
+                            .with("reason", e.coded().shortened()));
+                }
             }
         }
         lines.addAll(summary());
@@ -171,7 +173,7 @@ public final class ContractEffects {
         return entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified());
     }
 
-    private void compare(DatasetContract contract, LedgerEntry entry) throws IOException {
+    private void compare(DatasetContract contract, LedgerEntry entry, SqlTrial sql) throws IOException {
         DatasetContract before = contracts.of(contract.dataset(), entry.contractSha256());
         SourceFile file = source(entry);
         List<String> names = before.columns().stream().map(Column::name).toList();
@@ -190,7 +192,8 @@ public final class ContractEffects {
                                 file.parameters(),
                                 entry.layout())
                         .withSender(entry.sender()),
-                common);
+                common,
+                sql);
         LandedFile landed = file.landed(
                 contract,
                 new InspectContent(
@@ -198,7 +201,7 @@ public final class ContractEffects {
                                 Long.MAX_VALUE,
                                 entry.layout().map(TableLayout::answers).orElse(Map.of()))
                         .inspect(file.original()));
-        StoredRows next = StoredRows.of(contract, file, landed, common);
+        StoredRows next = StoredRows.of(contract, file, landed, common, sql);
         String name = entry.file().name();
         files++;
         rows += next.rows();

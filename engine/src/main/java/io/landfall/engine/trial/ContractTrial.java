@@ -116,12 +116,14 @@ public record ContractTrial(
         Map<ResultTable, List<Map<String, Optional<Object>>>> results = new EnumMap<>(ResultTable.class);
         SampleRows stored;
         if (contract.sql().isPresent()) {
-            stored = SqlTrial.run(contract, file, landed, Corrections.NONE, typed, rejects, (files, parts, result) -> {
-                notes.addAll(result.warnings());
-                results.putAll(results(files, result, contract.sql().orElseThrow()));
-                counts[2] = parts.stream().mapToLong(Part::rows).sum();
-                return new ReadSample(files).read(parts, result.file(), contract, kept);
-            });
+            try (SqlTrial sql = new SqlTrial()) {
+                stored = sql.run(contract, file, landed, Corrections.NONE, typed, rejects, (files, parts, result) -> {
+                    notes.addAll(result.warnings());
+                    results.putAll(results(files, result, contract.sql().orElseThrow()));
+                    counts[2] = parts.stream().mapToLong(Part::rows).sum();
+                    return new ReadSample(files).read(parts, result.file(), contract, kept);
+                });
+            }
         } else {
             SampleRows sample = new SampleRows(contract).keeping(kept);
             validate(contract, file, landed, typed.andThen(batch -> {

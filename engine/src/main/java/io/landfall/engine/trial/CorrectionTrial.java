@@ -20,8 +20,8 @@ public final class CorrectionTrial {
         LandedFile landed = records.file();
         SourceFile source =
                 new SourceFile(landed.file().name(), records.original(), landed.arrivedAt(), landed.parameters(), hdfs);
-        try {
-            return SqlTrial.run(
+        try (SqlTrial sql = new SqlTrial()) {
+            return sql.run(
                     records.contract(),
                     source,
                     landed,

@@ -14,6 +14,7 @@ import io.landfall.engine.parsing.LocalRows;
 import io.landfall.engine.preprocessing.Preprocessing;
 import io.landfall.engine.sql.ApplySql;
 import io.landfall.engine.sql.SqlCheck;
+import io.landfall.engine.sql.SqlProcess;
 import io.landfall.engine.sql.TypedFile;
 import io.landfall.engine.storage.FileResult;
 import io.landfall.engine.storage.LocalSplit;
@@ -34,11 +35,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Tries a contract with SQL on a file: everything is as for a landed one, but lies in a folder of this machine. */
-final class SqlTrial {
+final class SqlTrial implements AutoCloseable {
     private static final long MEMORY = 1L << 30;
     private static final Duration TIME = Duration.ofMinutes(10);
 
-    private SqlTrial() {}
+    /** Serves all files of a trial, since its start takes longer than most of them. */
+    private final SqlProcess process = new SqlProcess(MEMORY, TIME);
 
     /** Reads the parts that a file would have. */
     interface Reader<T> {
@@ -54,7 +56,7 @@ final class SqlTrial {
      * @param reader reads what would be stored
      * @throws UnreadableFileException if the SQL refuses the file
      */
-    static <T> T run(
+    <T> T run(
             DatasetContract contract,
             SourceFile file,
             LandedFile landed,
@@ -85,10 +87,7 @@ final class SqlTrial {
                     contract,
                     file.original(),
                     typed(contract, file, landed, corrections, files, typed));
-            FileResult result;
-            try (ApplySql apply = new ApplySql(files, store, MEMORY, TIME)) {
-                result = apply.apply(rows, 1, rejects, work -> false);
-            }
+            FileResult result = new ApplySql(files, store, process).apply(rows, 1, rejects, work -> false);
             Optional<Failure> failure = result.failure();
             if (failure.isPresent()) {
                 throw new UnreadableFileException(
@@ -132,5 +131,10 @@ final class SqlTrial {
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }
+    }
+
+    @Override
+    public void close() throws IOException {
+        process.close();
     }
 }

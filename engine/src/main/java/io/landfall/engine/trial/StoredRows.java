@@ -35,11 +35,12 @@ final class StoredRows {
      *
      * @param compared names of the columns whose values matter
      */
-    static StoredRows of(DatasetContract contract, SourceFile file, LandedFile landed, List<String> compared)
+    static StoredRows of(
+            DatasetContract contract, SourceFile file, LandedFile landed, List<String> compared, SqlTrial sql)
             throws IOException {
         StoredRows result = new StoredRows();
         if (contract.sql().isPresent()) {
-            return SqlTrial.run(
+            return sql.run(
                     contract,
                     file,
                     landed,

@@ -124,7 +124,7 @@ public final class FolderAtRest {
         }
         untaken.keySet().removeAll(settled.keySet());
         return new Arrivals(
-                new FormUnits(any -> rules.mayShareUnits())
+                new FormUnits(any -> rules.maxFilesInUnit())
                         .form(List.copyOf(settled.values())).stream()
                                 .map(ArrivalNotice::settled)
                                 .sorted(Comparator.comparing(unit -> unit.get(0).name()))

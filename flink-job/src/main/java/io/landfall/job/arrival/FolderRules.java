@@ -28,7 +28,7 @@ public final class FolderRules {
     private final Shape shape;
     private final Senders senders;
     private final Space space;
-    private final boolean alone;
+    private final boolean hasSql;
     private final List<Glob> include;
     private final List<Glob> exclude;
 
@@ -76,7 +76,7 @@ public final class FolderRules {
      *
      * @param contract SHA-256 of the contract that they are from
      * @param space whether there is room for new files
-     * @param alone whether each file is processed alone, since SQL goes over it
+     * @param hasSql whether SQL goes over each file
      */
     FolderRules(
             String dataset,
@@ -85,14 +85,14 @@ public final class FolderRules {
             Senders senders,
             Shape shape,
             Space space,
-            boolean alone) {
+            boolean hasSql) {
         this.dataset = dataset;
         this.contract = contract;
         this.arrival = arrival;
         this.shape = shape;
         this.senders = senders;
         this.space = space;
-        this.alone = alone;
+        this.hasSql = hasSql;
         this.include = arrival.include().stream().map(Glob::of).toList();
         this.exclude = arrival.exclude().stream().map(Glob::of).toList();
     }
@@ -161,9 +161,9 @@ public final class FolderRules {
         return !arrival.companions().isEmpty();
     }
 
-    /** Whether small files of this dataset may be processed together. */
-    boolean mayShareUnits() {
-        return !alone && !hasCompanions() && requiredChecksum().isEmpty();
+    /** How many small files of this dataset may be processed together. */
+    int maxFilesInUnit() {
+        return hasCompanions() || requiredChecksum().isPresent() ? 1 : FormUnits.maxFiles(hasSql);
     }
 
     /** The kind of checksum file that the contract requires, if any. */

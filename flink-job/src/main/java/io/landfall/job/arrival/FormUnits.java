@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * Puts small files that settled together into one unit of work, because a unit costs as much as megabytes do. Its files are
@@ -29,18 +29,26 @@ public final class FormUnits {
 
     static final int MOST_FILES = 2_000;
 
+    /** SQL goes over one file after the other, and none is sealed before the last. */
+    private static final int MAX_FILES_WITH_SQL = 100;
+
     /** Fewer are not worth a tar. */
     static final int LEAST_FILES = 4;
 
-    private final Predicate<String> comeAlone;
+    private final ToIntFunction<String> maxFiles;
 
     /**
      * Forms units of some datasets.
      *
-     * @param comeAlone whether a dataset's files come alone: without companions and checksum files
+     * @param maxFiles how many files of a dataset may share a unit
      */
-    public FormUnits(Predicate<String> comeAlone) {
-        this.comeAlone = comeAlone;
+    public FormUnits(ToIntFunction<String> maxFiles) {
+        this.maxFiles = maxFiles;
+    }
+
+    /** How many files without companions and checksum files may share a unit. */
+    public static int maxFiles(boolean hasSql) {
+        return hasSql ? MAX_FILES_WITH_SQL : MOST_FILES;
     }
 
     private record Group(String dataset, String contract, LocalDate day) {}
@@ -63,7 +71,7 @@ public final class FormUnits {
     }
 
     private boolean isSmall(SettledFile file) {
-        return comeAlone.test(file.dataset())
+        return maxFiles.applyAsInt(file.dataset()) > 1
                 && !CorrectionName.matches(file.dataset(), file.name())
                 && file.bytes() <= (isZip(file.name()) ? MOST_ZIP_BYTES : MOST_FILE_BYTES)
                 && file.companions().isEmpty()
@@ -74,12 +82,12 @@ public final class FormUnits {
         return name.toLowerCase(Locale.ROOT).endsWith(".zip");
     }
 
-    private static void cut(List<SettledFile> files, List<ArrivalNotice> formed) {
+    private void cut(List<SettledFile> files, List<ArrivalNotice> formed) {
         files.sort(Comparator.comparing(SettledFile::name));
         List<SettledFile> unit = new ArrayList<>();
         long bytes = 0;
         for (SettledFile file : files) {
-            if (unit.size() == MOST_FILES || bytes + file.bytes() > MOST_BYTES) {
+            if (unit.size() >= maxFiles.applyAsInt(file.dataset()) || bytes + file.bytes() > MOST_BYTES) {
                 close(unit, formed);
                 bytes = 0;
             }

@@ -71,7 +71,7 @@ public final class InboxSource
                 clock,
                 state.sentinelSeen());
         watch.paceBy(new PaceByMount(settings, uploads));
-        FormUnits units = new FormUnits(watch::mayShareUnits);
+        FormUnits units = new FormUnits(watch::maxFilesInUnit);
         return new InboxEnumerator(context, watch, rules::number, memory, units, settings.scanInterval(), clock, state);
     }
 

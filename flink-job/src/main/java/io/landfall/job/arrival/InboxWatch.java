@@ -121,10 +121,10 @@ final class InboxWatch {
         return true;
     }
 
-    /** Whether small files of a dataset may be processed together. */
-    boolean mayShareUnits(String dataset) {
+    /** How many small files of a dataset may be processed together. */
+    int maxFilesInUnit(String dataset) {
         FolderRules of = rules.get(dataset);
-        return of != null && of.mayShareUnits();
+        return of == null ? 1 : of.maxFilesInUnit();
     }
 
     /** Whether the inbox ever had its sentinel file. */

@@ -67,6 +67,9 @@ public final class SealFiles implements AutoCloseable {
      * @return its events, and the claims that follow; empty while its keys are compared, its SQL runs or an earlier generation is open
      */
     public Optional<Claims> seal(SplitDone done, List<SplitDone> known) throws IOException {
+        if (sql.isBusyWith(done.unit())) {
+            return Optional.empty(); // each unit of a backlog asks many times a second, which HDFS must not notice
+        }
         try {
             Optional<List<LedgerEntry>> before = hdfs.ledger().entries(done.unit());
             if (before.isEmpty()) {

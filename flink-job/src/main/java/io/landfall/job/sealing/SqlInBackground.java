@@ -1,6 +1,7 @@
 package io.landfall.job.sealing;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.UnitRef;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest;
@@ -39,7 +40,7 @@ final class SqlInBackground implements AutoCloseable {
     private final ApplySql sql;
     private final Map<String, ExecutorService> threads = new HashMap<>();
     private final SqlSlots slots = new SqlSlots();
-    private final Map<String, Future<Map<String, FileResult>>> going = new HashMap<>();
+    private final Map<UnitRef, Future<Map<String, FileResult>>> going = new HashMap<>();
 
     SqlInBackground(Hdfs hdfs, JobSettings settings) {
         this.hdfs = hdfs;
@@ -53,7 +54,7 @@ final class SqlInBackground implements AutoCloseable {
      */
     Optional<Map<String, FileResult>> results(
             Manifest manifest, DatasetContract contract, Map<String, FileResult> typed) throws IOException {
-        String unit = manifest.unit().dataset() + "/" + manifest.unit().id();
+        UnitRef unit = manifest.unit();
         Future<Map<String, FileResult>> result = going.computeIfAbsent(
                 unit, any -> thread(contract.dataset()).submit(() -> apply(manifest, contract, typed)));
         if (!result.isDone()) {
@@ -72,6 +73,12 @@ final class SqlInBackground implements AutoCloseable {
         }
     }
 
+    /** Whether the SQL of a unit runs, or waits for its turn. */
+    boolean isBusyWith(UnitRef unit) {
+        Future<?> result = going.get(unit);
+        return result != null && !result.isDone();
+    }
+
     /** A thread that ends when the dataset has had no files for a while. */
     private ExecutorService thread(String dataset) {
         return threads.computeIfAbsent(dataset, any -> {
@@ -87,25 +94,29 @@ final class SqlInBackground implements AutoCloseable {
                 .filter(file -> typed.containsKey(file.file().fileId()))
                 .toList();
         Map<String, FileResult> results = new HashMap<>();
-        int done = 0;
-        for (boolean isRepeated = false; done < files.size(); isRepeated = true) {
-            try (SqlSlots.Slot slot = slots.request(isRepeated)) {
-                slot.await();
-                while (done < files.size()) {
-                    LandedFile file = files.get(done);
-                    String id = file.file().fileId();
-                    Original original = hdfs.original(file.raw().orElseThrow(), file.bytes());
-                    TypedFile rows =
-                            new TypedFile(manifest, file, contract, original, Objects.requireNonNull(typed.get(id)));
-                    results.put(id, sql.apply(rows, manifest.splits().size() + done, reject -> {}, slot::isPreempted));
-                    done++;
-                }
-            } catch (PreemptedException e) {
-                LOG.info("the SQL of {} takes long, and will start again: {}", contract.dataset(), e.getMessage());
-            }
+        for (LandedFile file : files) {
+            String id = file.file().fileId();
+            Original original = hdfs.original(file.raw().orElseThrow(), file.bytes());
+            TypedFile rows = new TypedFile(manifest, file, contract, original, Objects.requireNonNull(typed.get(id)));
+            results.put(id, applyInSlot(rows, manifest.splits().size() + results.size()));
         }
         prepare(contract.dataset());
         return results;
+    }
+
+    /** Each file queues anew, so that other datasets don't wait for a whole unit. */
+    private FileResult applyInSlot(TypedFile file, int number) throws IOException, InterruptedException {
+        for (boolean isRepeated = false; ; isRepeated = true) {
+            try (SqlSlots.Slot slot = slots.request(isRepeated)) {
+                slot.await();
+                return sql.apply(file, number, reject -> {}, slot::isPreempted);
+            } catch (PreemptedException e) {
+                LOG.info(
+                        "the SQL of {} takes long, and will start again: {}",
+                        file.contract().dataset(),
+                        e.getMessage());
+            }
+        }
     }
 
     /** Starts a process for the next file, if none waits. */

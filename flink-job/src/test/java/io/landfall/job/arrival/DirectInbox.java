@@ -40,7 +40,7 @@ public final class DirectInbox {
             reportedContracts = rules.number();
             notices.add(new ArrivalNotice.ContractsSeen(reportedContracts));
         }
-        notices.addAll(new FormUnits(watch::mayShareUnits).form(memory.take()));
+        notices.addAll(new FormUnits(watch::maxFilesInUnit).form(memory.take()));
         return notices;
     }
 }

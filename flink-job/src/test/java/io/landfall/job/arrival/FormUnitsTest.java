@@ -14,13 +14,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FormUnitsTest {
     private static final Instant TIME = Instant.parse("2026-01-02T03:04:05Z");
 
-    private final FormUnits units = new FormUnits(Set.of("a", "b")::contains);
+    private final FormUnits units =
+            new FormUnits(dataset -> dataset.equals("c") ? 1 : FormUnits.maxFiles(dataset.equals("sql")));
 
     private static SettledFile file(String dataset, int number, long bytes) {
         return new SettledFile(
@@ -85,6 +85,9 @@ class FormUnitsTest {
     void cutsByNumberAndBySize() {
         List<ArrivalNotice> many = units.form(files("a", 4_010, 100));
         assertThat(many).extracting(notice -> notice.settled().size()).containsExactly(2_000, 2_000, 10);
+        assertThat(units.form(files("sql", 210, 100)))
+                .extracting(notice -> notice.settled().size())
+                .containsExactly(100, 100, 10);
         List<ArrivalNotice> large = units.form(files("a", 20, 8 << 20));
         assertThat(large).extracting(notice -> notice.settled().size()).containsExactly(8, 8, 4);
     }

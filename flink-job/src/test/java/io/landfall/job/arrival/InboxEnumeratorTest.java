@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class InboxEnumeratorTest {
     private static final List<FolderRules> RULES =
             List.of(FolderRulesBuilder.of("d", "*").folder());
-    private static final FormUnits NO_SHARED_UNITS = new FormUnits(any -> false);
+    private static final FormUnits NO_SHARED_UNITS = new FormUnits(any -> 1);
 
     private static final Instant TIME = Instant.parse("2025-12-31T00:00:00Z");
 

@@ -62,7 +62,7 @@ class MillionFilesTest {
                 watch(memory),
                 () -> 0,
                 memory,
-                new FormUnits(any -> false),
+                new FormUnits(any -> 1),
                 Duration.ofMillis(1),
                 clock,
                 InboxState.EMPTY);

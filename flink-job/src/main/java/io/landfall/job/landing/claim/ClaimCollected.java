@@ -41,7 +41,8 @@ public final class ClaimCollected {
         }
         List<Claim> claims = new ArrayList<>();
         List<StageEvent> events = new ArrayList<>();
-        for (ArrivalNotice notice : new FormUnits(any -> true).form(notices)) {
+        int maxFiles = FormUnits.maxFiles(contract.sql().isPresent());
+        for (ArrivalNotice notice : new FormUnits(any -> maxFiles).form(notices)) {
             claims.addAll(files.claim(contract.dataset(), notice.settled()));
         }
         claims.forEach(claim -> claim.files().forEach(file -> events.add(Landing.arrived(file))));

@@ -255,7 +255,7 @@ public final class LandUnit {
         // After a rollback, release 1.1 would not compare the keys of different splits.
         boolean wholeFiles =
                 !contract.fileRules().keys().isEmpty() && !Commits.of(hdfs).isInForce();
-        List<Split> splits = PlanSplits.of(files, rangeBytes, contract.format(), wholeFiles);
+        List<Split> splits = PlanSplits.of(files, rangeBytes, contract, wholeFiles);
         Optional<SqlInputs> sql = contract.sql().isPresent()
                 ? Optional.of(SqlInputs.now(contract.sql().get(), hdfs))
                 : Optional.empty();

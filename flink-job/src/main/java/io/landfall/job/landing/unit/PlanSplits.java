@@ -1,5 +1,6 @@
 package io.landfall.job.landing.unit;
 
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.manifest.LandedFile;
@@ -17,28 +18,27 @@ final class PlanSplits {
     private static final long RECORD_BYTES = 640;
 
     private final long splitBytes;
-    private final FileFormat declared;
+    private final DatasetContract contract;
     private final boolean wholeFiles;
     private final List<Split> splits = new ArrayList<>();
     private int from;
     private int to;
     private long bytes;
 
-    private PlanSplits(long splitBytes, FileFormat declared, boolean wholeFiles) {
+    private PlanSplits(long splitBytes, DatasetContract contract, boolean wholeFiles) {
         this.wholeFiles = wholeFiles;
         this.splitBytes = splitBytes;
-        this.declared = declared;
+        this.contract = contract;
     }
 
     /**
      * The splits of the files that go on.
      *
      * @param splitBytes of text that a split has at most, unless a range is longer
-     * @param declared the format of files without a layout
      * @param wholeFiles whether a file is read by one task, however long it is
      */
-    static List<Split> of(List<LandedFile> files, long splitBytes, FileFormat declared, boolean wholeFiles) {
-        PlanSplits plan = new PlanSplits(splitBytes, declared, wholeFiles);
+    static List<Split> of(List<LandedFile> files, long splitBytes, DatasetContract contract, boolean wholeFiles) {
+        PlanSplits plan = new PlanSplits(splitBytes, contract, wholeFiles);
         files.stream().filter(LandedFile::goesOn).forEach(plan::add);
         plan.close();
         return plan.splits;
@@ -56,8 +56,9 @@ final class PlanSplits {
             to++;
             bytes += bytes(file, range);
         }
-        if (all > splitBytes) {
-            close(); // what is left of a large file is not mixed with others
+        // What is left of a large file is not mixed with others. SQL sees, replaces or refuses the parts of one file.
+        if (all > splitBytes || contract.sql().isPresent()) {
+            close();
         }
     }
 
@@ -70,7 +71,8 @@ final class PlanSplits {
     }
 
     private long bytes(LandedFile file, RecordRange range) {
-        long unitBytes = file.layout().map(TableLayout::format).orElse(declared) == FileFormat.CSV ? 1 : RECORD_BYTES;
+        long unitBytes =
+                file.layout().map(TableLayout::format).orElse(contract.format()) == FileFormat.CSV ? 1 : RECORD_BYTES;
         return (range.end() - range.start()) * unitBytes;
     }
 }

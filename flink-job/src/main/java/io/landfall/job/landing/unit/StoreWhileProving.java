@@ -127,7 +127,7 @@ final class StoreWhileProving implements AutoCloseable {
     private void store(List<ExaminedFile> examined, ProvingSplit.Fallback fallback) throws IOException {
         List<LandedFile> files = readable(examined);
         List<Manifest.FileRange> ranges = ProvingSplit.ranges(files);
-        List<Manifest.Split> plan = PlanSplits.of(files, rangeBytes, contract.format(), false);
+        List<Manifest.Split> plan = PlanSplits.of(files, rangeBytes, contract, false);
         List<Callable<ProvingSplit>> work = new ArrayList<>();
         for (int index = 0; index < Math.min(plan.size(), MAX_SPLITS); index++) {
             Manifest.Split planned = plan.get(index);
