@@ -7,10 +7,13 @@ import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.contracts.CheckCommand;
 import io.landfall.cli.contracts.DraftCommand;
 import io.landfall.cli.contracts.TryCommand;
+import io.landfall.contract.internal.disk.Windows;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
+import java.io.File;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
@@ -23,11 +26,27 @@ public final class JarMain {
         Locale.setDefault(Locale.ENGLISH); // for digits, and the messages of libraries
         System.setProperty("landfall.jar", "true");
         System.setProperty("picocli.disable.closures", "true");
+        if (Windows.IS_HOST) {
+            collectLibraries();
+        }
         Terminal terminal = SystemConsole.open(List.of(arguments).contains("--json"));
         String dropped = System.getenv("dropped_folder");
         String[] implied =
                 dropped == null ? new String[] {"help"} : new String[] {"combine", dropped, "--out", dropped + ".xlsx"};
         System.exit(run(terminal, arguments.length == 0 ? implied : arguments));
+    }
+
+    /** Snappy and Zstandard unpack a DLL in each run, and Windows can't delete a loaded one. So later runs do. */
+    private static void collectLibraries() {
+        File folder = new File(System.getProperty("java.io.tmpdir"), "landfall-libraries");
+        folder.mkdir();
+        long loadedBefore = Instant.now().minusSeconds(60).toEpochMilli(); // another run may be unpacking its own
+        File[] earlier = folder.listFiles(file -> file.lastModified() < loadedBefore);
+        if (earlier != null) {
+            List.of(earlier).forEach(File::delete); // one that is still in use stays
+            System.setProperty("org.xerial.snappy.tempdir", folder.getPath());
+            System.setProperty("ZstdTempFolder", folder.getPath());
+        }
     }
 
     private static int run(Terminal terminal, String... words) {
