@@ -91,7 +91,8 @@ class BotMainTest {
             // Bound, but there is no listener: no other process can get the port meanwhile.
             taken.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             Process process = start(Map.of("LANDFALL_TELEGRAM_API", "http://127.0.0.1:" + taken.getLocalPort()));
-            Eventually.holds(() -> output(process).contains("doesn't answer"));
+            Eventually.holds(() -> output(process)
+                    .contains("BotMain Telegram at http://127.0.0.1:" + taken.getLocalPort() + " doesn't answer"));
             process.destroy();
 
             assertThat(process.waitFor(4, TimeUnit.MINUTES)).isTrue();

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,5 +115,36 @@ class UploadUnderAUsedNameTest {
                 .sendKeys(
                         Files.writeString(folder.resolve("report.csv"), content).toString());
         browser.await("dialog[open]", "There is a file named «report.csv» already");
+    }
+
+    @Test
+    void anEditedMessageSendsItsFileOnlyIfThatWasReplaced() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            offices.look();
+            List<String> files = List.of("March", "March", "April", "April", "March");
+            for (int delivery = 0; delivery < 2; delivery++) {
+                for (int i = 0; i < files.size(); i++) {
+                    offices.lone.receive(stateOfOneMessage(i, files.get(i)));
+                }
+            }
+            offices.lone.show();
+
+            List<String> inInbox = new ArrayList<>();
+            for (int sent = 1; sent <= 4; sent++) {
+                offices.lone.receive(TestUpdates.press(10 + sent, 1, "send:" + sent + ":" + Offices.DATASET));
+                offices.lone.bot.parts.sentFiles.fetchNext(
+                        id -> new ByteArrayInputStream(id.getBytes(StandardCharsets.UTF_8)));
+                inInbox.add(Files.readString(inInbox("report.csv")));
+            }
+            assertThat(inInbox).containsExactly("March-0", "April-2", "March-4", "March-4");
+        }
+    }
+
+    private static String stateOfOneMessage(int edits, String file) {
+        return """
+                {"update_id": %1$d, "%2$s": {"message_id": 70, "date": 1, "caption": "edit %1$d",
+                  "document": {"file_id": "%3$s-%1$d", "file_unique_id": "%3$s", "file_name": "report.csv"},
+                  "chat": {"id": 1001, "type": "private"}, "from": {"id": 1001, "is_bot": false, "first_name": "A"}}}
+                """.formatted(edits, edits == 0 ? "message" : "edited_message", file);
     }
 }

@@ -51,8 +51,9 @@ public sealed interface Incoming {
      *
      * @param fileId by which Telegram gives its bytes
      * @param name its name; external text
+     * @param uniqueId the same in all updates with this file, unlike {@code fileId}
      */
-    record Document(String fileId, String name, long bytes) {}
+    record Document(String fileId, String name, long bytes, Optional<String> uniqueId) {}
 
     /** How a person can send a text that another person or a program wrote. */
     enum OtherAuthor {

@@ -26,17 +26,33 @@ final class IncomingUpdates {
     /** A stored update with the key that all that follows from it is named after. */
     record Stored(String key, Incoming incoming) {}
 
-    /** Keeps an update unless it is known. */
-    void keep(Transaction transaction, Incoming incoming) {
-        byte[] body = Json.bytes(incoming);
-        String key = incoming.updateId() + "-" + digest(body);
+    /** Keeps an update unless it is known. An edit that leaves the file as it was, such as a new caption, gets no answer. */
+    void keep(Transaction transaction, Incoming incoming, boolean isEdit) {
+        String key = incoming.updateId() + "-" + digest(Json.bytes(incoming));
         if (!transaction.exists("select 1 from incoming_update where update_key = ?", key)) {
+            boolean repeats = isEdit && incoming instanceof Incoming.TextMessage edit && hasSameFile(transaction, edit);
+            byte[] body = Json.bytes(repeats ? new Incoming.Other(incoming.updateId()) : incoming);
             transaction.update(
                     "insert into incoming_update (update_key, received_at, body) values (?, ?, ?)",
                     key,
                     clock.instant(),
                     new String(body, StandardCharsets.UTF_8));
         }
+    }
+
+    private static boolean hasSameFile(Transaction transaction, Incoming.TextMessage edit) {
+        // Searched as text, since PostgreSQL's JSON functions refuse a message with a NUL character.
+        List<Incoming> newestFirst = transaction.query(
+                "select body from incoming_update where body ~ ? order by seq desc",
+                row -> Json.read(row.getString("body"), Incoming.class),
+                "\"messageId\":" + edit.messageId() + "[,}]");
+        for (Incoming earlier : newestFirst) {
+            if (earlier instanceof Incoming.TextMessage said && said.chatId() == edit.chatId()) {
+                Optional<String> file = said.document().flatMap(Incoming.Document::uniqueId);
+                return file.isPresent() && file.equals(edit.document().flatMap(Incoming.Document::uniqueId));
+            }
+        }
+        return false;
     }
 
     /** The oldest update that was not answered. */

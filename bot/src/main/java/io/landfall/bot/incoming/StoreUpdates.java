@@ -32,8 +32,8 @@ public final class StoreUpdates implements Consumer<List<Update>> {
         if (received.isEmpty()) {
             return;
         }
-        database.change(
-                transaction -> received.forEach(update -> updates.keep(transaction, UpdateReader.read(update))));
+        database.change(transaction -> received.forEach(
+                update -> updates.keep(transaction, UpdateReader.read(update), update.hasEditedMessage())));
         stored.raise();
     }
 }

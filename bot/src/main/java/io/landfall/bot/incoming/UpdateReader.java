@@ -18,7 +18,9 @@ final class UpdateReader {
     /** Never fails: what is incomplete becomes {@link Incoming.Other}. */
     static Incoming read(Update update) {
         int updateId = update.getUpdateId();
-        Message message = update.getMessage();
+        // An edit can replace a file. An edited text is ignored, so that no command runs twice.
+        Message edited = update.getEditedMessage();
+        Message message = edited != null && edited.hasDocument() ? edited : update.getMessage();
         if (message != null && message.getChat() != null && message.getMigrateToChatId() != null) {
             return new Incoming.Moved(updateId, message.getChatId(), message.getMigrateToChatId());
         }
@@ -61,7 +63,8 @@ final class UpdateReader {
         return new Incoming.Document(
                 document.getFileId(),
                 document.getFileName() == null ? "file" : document.getFileName(),
-                document.getFileSize() == null ? 0 : document.getFileSize());
+                document.getFileSize() == null ? 0 : document.getFileSize(),
+                Optional.ofNullable(document.getFileUniqueId()));
     }
 
     private static Optional<Incoming.OtherAuthor> foreign(Message message) {

@@ -23,7 +23,7 @@ import org.telegram.telegrambots.meta.exceptions.TelegramApiRequestException;
 public final class PollUpdates implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PollUpdates.class);
     private static final Duration LONGEST_POLL = Duration.ofSeconds(20);
-    private static final List<String> KINDS = List.of("message", "callback_query", "my_chat_member");
+    private static final List<String> KINDS = List.of("message", "edited_message", "callback_query", "my_chat_member");
 
     private final OkHttpClient http;
     private final OkHttpTelegramClient client;

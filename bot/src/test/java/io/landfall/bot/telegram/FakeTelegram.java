@@ -48,9 +48,10 @@ final class FakeTelegram implements AutoCloseable {
         try (exchange) {
             String result = "true";
             if (exchange.getRequestURI().getPath().endsWith("/getupdates")) {
-                int offset = mapper.readTree(exchange.getRequestBody())
-                        .path("offset")
-                        .asInt();
+                JsonNode request = mapper.readTree(exchange.getRequestBody());
+                int offset = request.path("offset").asInt();
+                updates.removeIf(update ->
+                        request.path("allowed_updates").valueStream().noneMatch(kind -> update.has(kind.asText())));
                 offsets.add(offset);
                 updates.removeIf(update -> update.path("update_id").asInt(Integer.MAX_VALUE) < offset);
                 if (updates.isEmpty()) {

@@ -34,6 +34,15 @@ class PollUpdatesTest {
     }
 
     @Test
+    void asksForEditedMessages() throws Exception {
+        telegram.add(HELLO.formatted(1).replace("\"message\"", "\"edited_message\""));
+        try (PollUpdates polling = polling(this::consume)) {
+            polling.poll();
+        }
+        assertThat(consumed).containsExactly(1);
+    }
+
+    @Test
     void skipsAnUpdateThatCanNotBeParsedAndTakesThoseBehindIt() throws Exception {
         telegram.add("{\"update_id\": 1, \"message\": \"this should be an object\"}");
         telegram.add(HELLO.formatted(2));

@@ -199,10 +199,8 @@ final class ServiceProcesses {
                 .readyWhen(this::checkBot, ProcessDefaults.START_TIMEOUT);
     }
 
-    /** The bot knows who it is, and reads events; its first answer from Telegram may take as long as a poll. */
     private void checkBot(RunningProcess process) throws IOException, InterruptedException {
-        if (process.output().stream()
-                .noneMatch(line -> line.contains(" - bot: @") || line.contains(" - bot: without Telegram"))) {
+        if (!new BotLog(process.output()).hasStarted()) {
             throw new IOException("Telegram has not said which bot it is");
         }
         ConsumerGroups.checkReading(settings.bootstrapServers(), BOT_GROUP);
