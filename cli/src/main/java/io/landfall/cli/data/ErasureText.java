@@ -121,6 +121,9 @@ final class ErasureText {
                   logs of commands on HDFS    have what people typed; today's leave by %1$s
                   commands on Kafka           have what people typed, without a time limit
                   the bot's database, copies  have what messages quoted and people typed, without a time limit
+                  PostgreSQL's table files    until the publisher has rewritten them, right after the erasure; status reports a failure
+                  PostgreSQL's WAL and log    until later writes overwrite the WAL, and you remove the log; no time limit
+                  Cassandra's files           until it compacts them, and you remove its snapshots
                   backups                     until seven newer ones exist; if they are nightly, until %2$s
                   savepoints                  may quote rejected values, until ten newer ones exist
                   deleted datasets            until their erasure; archive/0.1 on HDFS until you remove it

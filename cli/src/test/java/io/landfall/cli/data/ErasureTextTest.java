@@ -42,6 +42,8 @@ class ErasureTextTest {
                         "stays in a contract",
                         "not searched scan.pdf",
                         "leave by 2026-05-11",
+                        "PostgreSQL's table files",
+                        "PostgreSQL's WAL",
                         "Erased 1 old version.",
                         "The value stays in 2 versions.",
                         "The value stays in 1 other file on HDFS.",

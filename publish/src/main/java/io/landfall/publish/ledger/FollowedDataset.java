@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.PublishedVersion;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps one target equal to the state of one dataset. */
@@ -57,6 +59,15 @@ final class FollowedDataset {
     /** What a pass that failed was to write. */
     List<PublishedVersion> unwritten() {
         return unwritten;
+    }
+
+    /** The ids of the erased versions, as one text. */
+    String erased() {
+        return history.state().versions().stream()
+                .filter(version -> version.status() == Decision.Status.ERASED)
+                .map(Version::id)
+                .sorted()
+                .collect(Collectors.joining(" "));
     }
 
     /** The file whose appearance changes the state, beside those of the ledger. */

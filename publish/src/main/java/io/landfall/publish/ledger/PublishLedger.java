@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,9 @@ public final class PublishLedger {
 
     private static final Duration LOOK_AGAIN_IF_COSTLY = Duration.ofHours(1);
 
+    /** Each attempt makes readers wait. */
+    private static final Duration PURGE_AGAIN = Duration.ofMinutes(10);
+
     private final WebHdfs hdfs;
     private final PublishedDatasets datasets;
     private final Map<String, Look> looks = new HashMap<>();
@@ -45,6 +49,7 @@ public final class PublishLedger {
     private final Map<String, List<Message>> problems = new ConcurrentSkipListMap<>();
     private final Map<String, List<TargetGaps.Gap>> gaps = new ConcurrentHashMap<>();
     private final Map<String, Instant> nextErasure = new HashMap<>();
+    private final Map<String, FailedPurge> failedPurges = new ConcurrentSkipListMap<>();
     private final InstantSource clock;
 
     /** Reads the histories here. */
@@ -61,9 +66,14 @@ public final class PublishLedger {
     /** When a dataset is checked again, when its ledger had changed last, and which file would bring news. */
     private record Look(Instant next, Instant changed, Optional<String> awaited) {}
 
+    private record FailedPurge(Instant next, Message problem) {}
+
     /** What the target does not take and why, in the order of the datasets. Any thread may call this. */
     public List<Message> problems() {
-        return problems.values().stream().flatMap(List::stream).toList();
+        return Stream.concat(
+                        problems.values().stream().flatMap(List::stream),
+                        failedPurges.values().stream().map(FailedPurge::problem))
+                .toList();
     }
 
     /** The same for each version, by dataset. Any thread may call this. */
@@ -85,6 +95,7 @@ public final class PublishLedger {
     void distrust() {
         looks.clear();
         nextErasure.clear();
+        failedPurges.clear();
         followed.values().forEach(FollowedDataset::distrust);
     }
 
@@ -136,9 +147,12 @@ public final class PublishLedger {
             try {
                 if (each.getValue().erased()) {
                     target.erase(datasets.of(dataset));
+                    purge(target, dataset, "all");
                 }
                 problems.remove(dataset);
-                nextErasure.put(dataset, Instant.MAX);
+                nextErasure.put(
+                        dataset,
+                        failedPurges.containsKey(dataset) ? clock.instant().plus(PURGE_AGAIN) : Instant.MAX);
             } catch (SQLException e) {
                 if (SqlStates.affectsServer(e)) {
                     throw e;
@@ -150,6 +164,24 @@ public final class PublishLedger {
                 problems.put(dataset, List.of(problem));
                 nextErasure.put(dataset, clock.instant().plus(LOOK_AGAIN));
             }
+        }
+    }
+
+    /** A failure, such as a disk without room for the copy of a table, is reported and does not stop the publishing. */
+    private void purge(Target target, String dataset, String erased) throws InterruptedException {
+        FailedPurge failed = failedPurges.get(dataset);
+        if (erased.isEmpty() || (failed != null && clock.instant().isBefore(failed.next()))) {
+            return;
+        }
+        try {
+            target.purge(dataset, erased);
+            failedPurges.remove(dataset);
+        } catch (SQLException e) {
+            Message problem = Message.of("deletion.not-purged")
+                    .with("target", target.title())
+                    .with("dataset", dataset)
+                    .with("reason", UnpublishableException.of(e).reason());
+            failedPurges.put(dataset, new FailedPurge(clock.instant().plus(PURGE_AGAIN), problem));
         }
     }
 
@@ -177,6 +209,7 @@ public final class PublishLedger {
             if (wanted != Target.Wanted.NONE) {
                 versions = followed(name).publish(of, target, now);
                 awaited = Optional.of(followed(name).awaited());
+                purge(target, name, followed(name).erased());
             }
         } catch (SQLException e) {
             if (SqlStates.affectsServer(e)) {

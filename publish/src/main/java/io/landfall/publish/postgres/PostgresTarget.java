@@ -298,6 +298,16 @@ public final class PostgresTarget implements Target {
     }
 
     @Override
+    public void purge(String dataset, String erased) throws InterruptedException, SQLException {
+        connection.setAutoCommit(true);
+        try {
+            new PurgeTables(queries, dataset).after(erased);
+        } finally {
+            connection.setAutoCommit(false);
+        }
+    }
+
+    @Override
     public String toString() {
         return "PostgreSQL";
     }

@@ -125,6 +125,13 @@ public interface Target extends AutoCloseable {
     /** Removes what it has of an erased dataset; it can come again. Tables and files that people own stay. */
     default void erase(Dataset dataset) throws IOException, InterruptedException, SQLException {}
 
+    /**
+     * Clears its storage of the rows that it has removed, unless it has done so for this erasure.
+     *
+     * @param erased names all that is erased of the dataset, and so changes with each erasure
+     */
+    default void purge(String dataset, String erased) throws InterruptedException, SQLException {}
+
     /** Whether {@link #finish} has postponed work that is due now. */
     default boolean isDue(String dataset) {
         return false;

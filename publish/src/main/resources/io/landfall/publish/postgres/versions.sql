@@ -32,6 +32,13 @@ DO $$ BEGIN
   END IF;
 END $$;
 
+-- Whether the tables of a dataset were rewritten after its last erasure.
+CREATE TABLE IF NOT EXISTS landfall._erasures (
+  dataset text PRIMARY KEY,
+  digest text NOT NULL,
+  purged boolean NOT NULL
+);
+
 -- Only releases up to 1.1 list units. If one of them ran in between, it may have moved rows.
 UPDATE landfall._versions SET ended = NULL, stamp = NULL
 WHERE _file IN (SELECT _file FROM landfall.files WHERE dataset IN (SELECT dataset FROM landfall.published));
