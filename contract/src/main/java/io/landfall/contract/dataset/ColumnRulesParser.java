@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the rules of one column: {@code required}, options that limit values, and {@code quality}. */
+/** Parses the rules of one column: {@code required}, options that limit values, {@code enum} and {@code quality}. */
 final class ColumnRulesParser {
     private final ContractDocument document;
     private final ContractProblems problems;
@@ -32,6 +32,7 @@ final class ColumnRulesParser {
         JsonNode node = document.at(column);
         rules.required = node.path("required").asBoolean(node.path("primaryKey").asBoolean());
         rules.readPattern(column.appendProperty("logicalTypeOptions").appendProperty("pattern"));
+        rules.readAllowed(column.appendProperty("enum"), JsonPointer.compile("/value"));
         JsonPointer quality = column.appendProperty("quality");
         for (int i = 0; i < document.at(quality).size(); i++) {
             rules.readQuality(quality.appendIndex(i));
@@ -84,7 +85,7 @@ final class ColumnRulesParser {
             JsonPointer patternPlace = arguments.appendProperty("pattern");
             checkIsText(patternPlace);
             readPattern(patternPlace);
-            readAllowed(validValues);
+            readAllowed(validValues, JsonPointer.empty());
         }
     }
 
@@ -109,13 +110,15 @@ final class ColumnRulesParser {
         }
     }
 
-    private void readAllowed(JsonPointer place) {
+    /** Reads a list whose items have their value at {@code inItem}. */
+    private void readAllowed(JsonPointer place, JsonPointer inItem) {
         JsonNode values = document.at(place);
         if (values.isMissingNode()) {
             return;
         }
         if (!allowed.isEmpty()) {
             problems.key(place, "is the column's second list of valid values; keep one");
+            return;
         }
         boolean text = type.isEmpty() || type.get() instanceof ColumnType.Text;
         boolean whole = type.orElse(null) instanceof ColumnType.Int64;
@@ -124,10 +127,10 @@ final class ColumnRulesParser {
             return;
         }
         for (int i = 0; i < values.size(); i++) {
-            if (values.path(i).isNull()) {
+            JsonPointer each = place.appendIndex(i).append(inItem);
+            if (document.at(each).isNull()) {
                 continue; // a missing value is judged by required alone
             }
-            JsonPointer each = place.appendIndex(i);
             String value = document.scalar(each).orElse("");
             if (whole && !isWhole(value)) {
                 problems.value(

@@ -32,6 +32,11 @@ record ContractDocument(String file, JsonNode root, Map<JsonPointer, Place> plac
         places = Map.copyOf(places);
     }
 
+    /** Whether variables and a server's encoding have a meaning. Before v3.2.0 they were plain text. */
+    boolean isSinceV32() {
+        return !root.path("apiVersion").asText().matches("v3\\.[01]\\..*");
+    }
+
     /** The node at a pointer; a missing node if there is none. */
     JsonNode at(JsonPointer pointer) {
         return root.at(pointer);

@@ -56,6 +56,7 @@ final class ContractParser {
             ContractDocument document, String sha256, Optional<String> sql, Map<String, String> lists) {
         ContractProblems problems = new ContractProblems(document);
         ColumnsParser.lowerNames(document);
+        Variables.refuse(document, problems);
         ContractSchemaValidator.check(document, problems);
         CustomProperties properties = CustomProperties.of(document, JsonPointer.empty(), PROPERTIES, problems);
         CustomProperties.of(document, JsonPointer.compile("/schema/0"), Set.of(), problems);

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads contracts in the Open Data Contract Standard v3.1.0, and rejects what Landfall doesn't support. Every key is
+ * Reads contracts in the Open Data Contract Standard up to v3.2.0, and rejects what Landfall doesn't support. Every key is
  * supported, accepted as a description, or reported; none is ignored silently. All problems of all documents are
  * reported together.
  */

@@ -39,7 +39,7 @@ final class CsvDialectParser {
         } else {
             signs.checkNumbers();
         }
-        String charset = CharsetParser.read(document, problems, place.appendProperty("charset"));
+        String charset = CharsetParser.read(document, problems, charsetPlace());
         char comment = signs.sign("comment");
         CsvDialect dialect = new CsvDialect(
                 charset,
@@ -55,6 +55,15 @@ final class CsvDialectParser {
                 trailer(charset, comment));
         checkIsWritten(place.appendProperty("thousandsSeparator"), charset);
         return dialect;
+    }
+
+    private JsonPointer charsetPlace() {
+        JsonPointer own = place.appendProperty("charset");
+        Optional<JsonPointer> encoding = SourceParser.encoding(document);
+        if (format != FileFormat.CSV) {
+            encoding.ifPresent(key -> problems.value(key, "must be UTF-8, unless the format is csv"));
+        }
+        return document.text(own).isPresent() ? own : encoding.orElse(own);
     }
 
     /** Reports keys that don't apply to this file format. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The format and rules of a dataset's files. Read from an Open Data Contract Standard v3.1.0 document by {@link
+ * The format and rules of a dataset's files. Read from an Open Data Contract Standard document by {@link
  * ContractReader}.
  *
  * @param dataset the dataset's name, {@code [a-z][a-z0-9-]*}; also the name of its folders on HDFS

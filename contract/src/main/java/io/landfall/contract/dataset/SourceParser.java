@@ -49,9 +49,21 @@ final class SourceParser {
         return sources(document).findFirst().orElse(SERVERS.appendProperty("-"));
     }
 
+    private static JsonPointer sourceOrFirst(ContractDocument document) {
+        return sources(document).findFirst().orElse(SERVERS.appendIndex(0));
+    }
+
+    /** Where the source, or else the first server, declares a charset other than the default. */
+    static Optional<JsonPointer> encoding(ContractDocument document) {
+        JsonPointer place = sourceOrFirst(document).appendProperty("encoding");
+        return document.text(place)
+                .filter(name -> document.isSinceV32() && !name.matches("(?i)utf-?8"))
+                .map(name -> place);
+    }
+
     /** The format that the source, or else the first server, declares. Messages in Avro are kept as JSON. */
     static FileFormat format(ContractDocument document) {
-        JsonNode server = document.at(sources(document).findFirst().orElse(SERVERS.appendIndex(0)));
+        JsonNode server = document.at(sourceOrFirst(document));
         return switch (server.path("format").asText()) {
             case "json" ->
                 server.path("delimiter").asText().equals("array") ? FileFormat.JSON_ARRAY : FileFormat.JSON_LINES;

@@ -16,8 +16,14 @@ final class UncheckedRules {
         textRules(document, TABLE, found);
         JsonPointer columns = TABLE.appendProperty("properties");
         for (int i = 0; i < document.at(columns).size(); i++) {
-            textRules(document, columns.appendIndex(i), found);
-            sizes(document, columns.appendIndex(i), found);
+            JsonPointer column = columns.appendIndex(i);
+            textRules(document, column, found);
+            sizes(document, column, found);
+            if (document.at(column).has("enum") && document.at(column).has("transformLogic")) {
+                found.key(
+                        column.appendProperty("enum"),
+                        "is not checked for the results of transformLogic; add a rule in SQL");
+            }
         }
         return found.inOrder();
     }

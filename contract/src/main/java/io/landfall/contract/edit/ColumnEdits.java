@@ -21,6 +21,7 @@ final class ColumnEdits {
     static final String OPTIONS = "logicalTypeOptions";
     static final String ZONE = "defaultTimezone";
     private static final String QUALITY = "quality";
+    private static final String ENUM = "enum";
 
     private final ContractEditor editor;
     private final Map<String, JsonNode> dropped = new LinkedHashMap<>();
@@ -167,6 +168,7 @@ final class ColumnEdits {
 
     void allowed(ObjectNode column, List<String> values) {
         if (values.isEmpty()) {
+            column.remove(ENUM);
             removeArgument(column, "validValues");
             return;
         }
@@ -176,6 +178,13 @@ final class ColumnEdits {
                         Message.of("row.integer").with("column", title(column)).with("value", value));
             }
         }
+        if (column.has(ENUM)) {
+            ContractEditor.set(
+                    column,
+                    ENUM,
+                    values.stream().map(value -> enumEntry(column, value)).toList());
+            return;
+        }
         ObjectNode arguments = column.path(QUALITY).findParent("validValues") instanceof ObjectNode known
                 ? known
                 : column.withArrayProperty(QUALITY)
@@ -184,6 +193,16 @@ final class ColumnEdits {
                         .put("mustBe", 0)
                         .putObject("arguments");
         ContractEditor.set(arguments, "validValues", values);
+    }
+
+    /** A value that stays keeps its label and description. */
+    private static JsonNode enumEntry(JsonNode column, String value) {
+        return column.path(ENUM)
+                .valueStream()
+                .filter(entry ->
+                        entry.hasNonNull("value") && entry.get("value").asText().equals(value))
+                .findFirst()
+                .orElseGet(() -> ContractEditor.node(Map.of("value", value)));
     }
 
     private static void removeArgument(ObjectNode column, String key) {

@@ -16,7 +16,7 @@ class ContractProblemsTest {
 
     static Stream<Arguments> mistakesOfTheContract() {
         return Stream.of(
-                mistake("v3.1.0", "v2.2.2", "apiVersion: 'v2.2.2' must be v3.1.0"),
+                mistake("v3.1.0", "v2.2.2", "apiVersion: 'v2.2.2' must be v3.2.0, v3.1.0"),
                 mistake("id: boiler-room", "id: Boiler/Room", "id: 'Boiler/Room' must be the dataset's name"),
                 mistake("id: boiler-room\n", "", "id: is missing; must be the dataset's name"),
                 mistake("version: '1.2'", "version: 1.2", "version: is a number, must be a text; write it in"),

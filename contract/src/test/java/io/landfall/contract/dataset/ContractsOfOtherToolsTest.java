@@ -29,6 +29,8 @@ class ContractsOfOtherToolsTest {
           - {name: at, logicalType: timestamp, physicalType: TIMESTAMPTZ}
     """;
 
+    private static final String V32 = CONTRACT.replace("v3.0.2", "v3.2.0");
+
     @Test
     void acceptsWhatOnlyDescribes() {
         DatasetContract contract = TestContracts.read(CONTRACT);
@@ -147,5 +149,67 @@ class ContractsOfOtherToolsTest {
                 .singleElement()
                 .asString()
                 .contains("'plate' is the name of properties[0] too");
+    }
+
+    @Test
+    void readsTheEnumAndAcceptsTheDescriptionsOfV32() {
+        String contract = V32.replace("status: development", "context: Stops of ${FLEET}")
+                        .replace("snowflake, account: fleet", "iceberg, catalogUrl: '${CATALOG}'")
+                + """
+          - name: fuel
+            logicalType: string
+            semanticType: dimension
+            synonyms: [{synonym: grade}]
+            deprecated: true
+            enum: [{value: diesel, label: Diesel}, {value: 95}, {value: null}]
+            customProperties: [{property: owner, value: '${TEAM}', vendor: other}]
+        context: {instructions: One row for each stop}
+        quality: [{type: sql, query: 'SELECT count(*) FROM ${object}', mustBeLessThan: 9}]
+    """;
+        assertThat(TestContracts.read(contract).columns().get(4).allowed()).containsExactly("diesel", "95");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            string, enum: [] | enum: must have at least one value
+            string, enum: [{value: null}] | enum: must have at least one value
+            string, enum: [a] | enum[0]: is a text, must be a mapping
+            integer, enum: [{value: 1.5}] | enum[0].value: '1.5' is not a 64-bit integer
+            number, enum: [{value: 1.5}] | enum: is supported for string and integer only
+            string, enum: [{value: a}], quality: [{metric: invalidValues, mustBe: 0, arguments: {validValues: [a]}}] | second list
+            map | logicalType: 'map' must be one of
+            vector | logicalType: 'vector' must be one of
+            number, semanticType: measure, transformLogic: SUM(price) | semanticType: 'measure' is not supported
+            string, enum: [{value: '${FUEL:-diesel}'}] | enum[0].value: has a variable
+            string, quality: [{type: sql, mustBe: 0, query: "SELECT count(*) FROM object WHERE x = '${BAD}'"}] | query: has a variable
+            string, customProperties: [{property: landfall.nullWords, value: ['${NONE}']}] | value[0]: has a variable
+            """)
+    void refusesWhatItCanNotEnforceOfV32(String column, String problem) {
+        assertThat(TestContracts.problems(V32 + "      - {name: x, logicalType: " + column + "}"))
+                .singleElement()
+                .asString()
+                .contains(problem);
+    }
+
+    @Test
+    void encodingsAndVariablesHaveAMeaningOnlySinceV32() {
+        String encoded = V32.replace("snowflake, account: fleet", "local, format: csv, encoding: windows-1251");
+        assertThat(TestContracts.read(encoded).csv().charset()).isEqualTo("windows-1251");
+        assertThat(TestContracts.problems(encoded.replace("csv", "json")))
+                .singleElement()
+                .asString()
+                .contains("encoding: must be UTF-8");
+
+        DatasetContract earlier = TestContracts.read(
+                encoded.replace("v3.2.0", "v3.1.0").replace("name: price", "name: price, physicalName: '${NET}'"));
+        assertThat(earlier.csv().charset()).isEqualTo("UTF-8");
+        assertThat(earlier.columns().get(1).source()).isEqualTo("${NET}");
+    }
+
+    @Test
+    void warnsThatAnEnumDoesNotCoverComputedValues() {
+        assertThat(unchecked(V32 + "      - {name: x, logicalType: string, enum: [{value: a}], transformLogic: plate}"))
+                .extracting(ContractProblem::line)
+                .containsExactly(12, 16);
     }
 }

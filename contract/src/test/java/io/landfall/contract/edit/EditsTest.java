@@ -3,6 +3,7 @@ package io.landfall.contract.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.message.Message;
 import java.nio.charset.StandardCharsets;
@@ -156,5 +157,20 @@ class EditsTest {
     void proposesAWiderTypeOnlyForNumbers(String value, String type) {
         Message reason = Message.of("row.integer").with("column", "Штук").with("value", value);
         assertThat(FileHints.widerTypes(List.of(reason)).get("Штук")).isEqualTo(type);
+    }
+
+    @Test
+    void changesTheAllowedValuesInAnEnumAndKeepsItsLabels() {
+        byte[] before = SHOP.replace("v3.1.0", "v3.2.0")
+                .replace("{name: item,", "{name: item, enum: [{value: tea, label: Green}, {value: salt}],")
+                .getBytes(StandardCharsets.UTF_8);
+        byte[] after = edited(before, "{'column':'item','set':'allowed','to':['tea','007']}");
+
+        assertThat(ContractReader.read("shop.odcs.yaml", after).columns().get(3).allowed())
+                .containsExactly("tea", "007");
+        assertThat(after).asString(StandardCharsets.UTF_8).contains("Green");
+        assertThat(edited(after, "{'column':'item','set':'allowed','to':[]}"))
+                .asString(StandardCharsets.UTF_8)
+                .doesNotContain("enum");
     }
 }

@@ -42,6 +42,15 @@ class StandardRulesTest {
         assertThat(stored("format: email")).containsExactly("", "я@b.cd");
     }
 
+    @Test
+    void rejectsRowsOutsideAnEnum() throws IOException {
+        String columns = "{name: word, logicalType: string, enum: [{value: a, label: b}]},"
+                + " {name: size, logicalType: integer, enum: [{value: 1}, {value: 2}]}";
+        assertThat(Reading.of(Reading.contract(columns), "word,size\na,1\nb,1\na,3\n,2\n")
+                        .rows())
+                .containsExactly("a|1", "|2");
+    }
+
     private static List<String> stored(String options) throws IOException {
         return Reading.of(
                         Reading.contract("{name: word, logicalType: string, logicalTypeOptions: {" + options + "}}"),
