@@ -5,7 +5,7 @@ set "code=2"
 set "leave=exit /b"
 set "dropped_folder=%~f1"
 set "second=%~2"
-rem Java's arguments lose letters outside the code page. So no path is an argument: the jar reads dropped_folder.
+rem Java's arguments lose letters outside the code page. So no path is an argument: the jar reads the variables dropped_*.
 pushd "%~dp0"
 if not defined dropped_folder goto usage
 
@@ -28,6 +28,16 @@ if "%dropped_folder:~-1%"==":" goto usage
 set "code=1"
 if not exist landfall-combine.jar goto nojar
 
+rem The person has not chosen the name, so no file of that name is replaced.
+set "number=1"
+set "dropped_result=%dropped_folder%.xlsx"
+:name
+if not exist "%dropped_result%" goto java
+set /a number+=1
+set "dropped_result=%dropped_folder% (%number%).xlsx"
+goto name
+
+:java
 rem Java before 17 refuses this option.
 set "java=%JAVA_HOME%\bin\java.exe"
 if not defined JAVA_HOME set "java=java.exe"

@@ -21,7 +21,7 @@ import java.util.Locale;
 public final class JarMain {
     private JarMain() {}
 
-    /** {@code combine.cmd} passes its folder in the environment, since arguments lose letters outside Windows' code page. */
+    /** {@code combine.cmd} passes its paths in the environment, since arguments lose letters outside Windows' code page. */
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.ENGLISH); // for digits, and the messages of libraries
         System.setProperty("landfall.jar", "true");
@@ -30,9 +30,8 @@ public final class JarMain {
             collectLibraries();
         }
         Terminal terminal = SystemConsole.open(List.of(arguments).contains("--json"));
-        String dropped = System.getenv("dropped_folder");
-        String[] implied =
-                dropped == null ? new String[] {"help"} : new String[] {"combine", dropped, "--out", dropped + ".xlsx"};
+        String[] dropped = {"combine", System.getenv("dropped_folder"), "--out", System.getenv("dropped_result")};
+        String[] implied = System.getenv("dropped_result") == null ? new String[] {"help"} : dropped;
         System.exit(run(terminal, arguments.length == 0 ? implied : arguments));
     }
 

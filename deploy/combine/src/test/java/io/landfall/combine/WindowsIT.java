@@ -39,10 +39,13 @@ class WindowsIT {
         String dropped = "Отчёты R&D (май)";
         List<Double> amounts = EveryFormat.writeTo(folder.resolve(dropped));
         Files.move(folder.resolve(dropped + "/rowan.xls"), folder.resolve(dropped + "/рябина и клён.xls"));
+        Path own = Files.writeString(folder.resolve(dropped + ".xlsx"), "my own work");
 
         assertThat(laptop.run(0, List.of("wine", "cmd", "/c", "combine.cmd"), dropped)
                         .out())
-                .contains(dropped + ".xlsx");
+                .contains(dropped + " (2).xlsx");
+        assertThat(own).hasContent("my own work");
+        Files.delete(own);
         assertThat(laptop.numbers("Amount", "Сумма", "Force")).containsExactlyInAnyOrderElementsOf(amounts);
         assertThat(laptop.run(2, JAVA, "combine", dropped, "--out", "all.xlsx").err())
                 .contains("combine.cmd");
