@@ -36,6 +36,9 @@ final class Level {
     private static final double MAX_OF_COPY = 6;
     private static final int MAX_EXAMINED = 200;
 
+    /** So many lines may have one number because each is a sum of the next. */
+    private static final int MAX_NESTED_COPIES = 5;
+
     private final Figures figures;
     private final int[] lines;
     private final int[] columns;
@@ -233,8 +236,9 @@ final class Level {
         double difference = Math.max(0, Math.abs(whole - sum(place, from, to, column)) - noise);
         if (parts < 2) {
             boolean isEqual = difference <= Rounding.tolerance(whole, 0, unit, unit);
+            double digits = isEqual ? Math.min(Math.log10(Math.max(1, withoutZeros(step))), MAX_OF_CELL) : 0;
             return new Proof(
-                    isEqual ? Math.min(Math.log10(Math.max(1, withoutZeros(step))), MAX_OF_CELL) : 0,
+                    to - from > 1 && digits > 2 ? Math.min(digits, rarity(lastPart, column)) : digits,
                     1,
                     1,
                     parts,
@@ -255,6 +259,18 @@ final class Level {
                 parts,
                 lastPart,
                 isExact);
+    }
+
+    /** How rare a cell's number is in the lines around it, as a power of ten. A list price is common, whatever its digits are. */
+    private double rarity(int place, int column) {
+        int from = Math.max(0, lines[place] - MAX_EXAMINED / 2);
+        int to = Math.min(figures.size(), from + MAX_EXAMINED);
+        double number = value(place, column);
+        int equal = 0;
+        for (int line = from; line < to; line++) {
+            equal += figures.value(line, columns[column]) == number ? 1 : 0;
+        }
+        return equal > MAX_NESTED_COPIES ? Math.log10((double) (to - from) / equal) : MAX_OF_CELL;
     }
 
     private static double commonDivisor(double one, double other) {

@@ -70,6 +70,20 @@ class SumFinderTest {
     }
 
     @Test
+    void listPricesInSparseColumnsAreNoSums() {
+        for (int table = 0; table < 20; table++) {
+            List<Line> lines = IntStream.range(0, 200)
+                    .mapToObj(row -> line(row, sometimes(14_372.65), sometimes(351.37), sometimes(12.45)))
+                    .toList();
+            assertThat(among(lines)).extracting(Line::number).isEmpty();
+        }
+    }
+
+    private double sometimes(double price) {
+        return random.nextInt(3) == 0 ? price : 0;
+    }
+
+    @Test
     void findsExactlyTheSumsOfRandomTrees() {
         for (int table = 0; table < 500; table++) {
             List<Line> lines = new ArrayList<>();
