@@ -29,8 +29,8 @@ import java.util.zip.ZipFile;
 
 /** Makes a folder of each zip of several tables, as the web page does. Within one file, they would not be compared with each other. */
 final class UnpackZips {
-    /** Windows also refuses some characters, and drops dots and spaces at the end of a name. */
-    private static final String NOT_ON_WINDOWS = "[\uFFFD:?*\"<>|\\p{Cntrl}]|[. ](?=/|$)";
+    /** Windows also refuses some characters and names, and drops dots and spaces at the end of a name. */
+    private static final String NOT_ON_WINDOWS = "[\uFFFD:?*\"<>|\\p{Cntrl}]|[. ](?=/|$)|" + Windows.BEFORE_DEVICE;
 
     /** Windows writes names in the charset of DOS. */
     private static final Charset NAMES = Charset.forName("IBM866");

@@ -28,8 +28,14 @@ import java.util.stream.Stream;
  * removed while threads still work. Listings are sorted, to give the same result on every system.
  */
 record LocalStore(Path root) implements Store {
+    /** A dataset may be named like a device of Windows. Such a name gets an underscore on the disk. */
     private Path path(String below) {
-        return Path.of(root.toString(), below);
+        return Path.of(root.toString(), Windows.BEFORE_DEVICE.matcher(below).replaceAll("_"));
+    }
+
+    private static String name(Path child) {
+        String name = String.valueOf(child.getFileName());
+        return name.startsWith("_") && Windows.BEFORE_DEVICE.matcher(name).lookingAt() ? name.substring(1) : name;
     }
 
     @Override
@@ -55,10 +61,7 @@ record LocalStore(Path root) implements Store {
     @Override
     public List<String> names(String folder, long max) throws IOException {
         try (Stream<Path> children = Files.list(path(folder))) {
-            return children.map(child -> String.valueOf(child.getFileName()))
-                    .sorted()
-                    .limit(max)
-                    .collect(Collectors.toCollection(ArrayList::new));
+            return children.map(LocalStore::name).sorted().limit(max).collect(Collectors.toCollection(ArrayList::new));
         } catch (NoSuchFileException | NotDirectoryException e) {
             return new ArrayList<>();
         }

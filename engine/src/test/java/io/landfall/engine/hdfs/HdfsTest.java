@@ -56,6 +56,18 @@ class HdfsTest {
     }
 
     @Test
+    void usesNoNameOfAWindowsDeviceOnTheDisk() throws IOException {
+        Hdfs files = Hdfs.connect(Hdfs.scratchRoot(folder));
+        String[] names = {"_con", "com1.json", "con", "control"};
+        for (String name : names) {
+            files.write("aux/" + name, new byte[1]);
+        }
+
+        assertThat(files.list("aux")).extracting(Hdfs.Child::name).containsExactly(names);
+        assertThat(folder.resolve("_aux").toFile().list()).containsOnly("__con", "_com1.json", "_con", "control");
+    }
+
+    @Test
     void doesNotBringBackARemovedRoot() throws IOException {
         Hdfs files = Hdfs.connect(Hdfs.scratchRoot(folder.resolve("removed")));
 

@@ -5,10 +5,15 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.regex.Pattern;
 
 /** On Windows, a file that a thread or a virus scanner has open can't be replaced, and often can't be moved or deleted. */
 public final class Windows {
     public static final boolean IS_HOST = File.separatorChar == '\\';
+
+    /** Matches before each name in a path that means a device there, such as {@code aux.csv}; also after any underscores. */
+    public static final Pattern BEFORE_DEVICE =
+            Pattern.compile("(?i)(?<![^/])(?=_*(con|prn|aux|nul|com\\d|lpt\\d)([./]|$))");
 
     private static final int ATTEMPTS = 150;
     private static final long PAUSE_MILLIS = 20;
