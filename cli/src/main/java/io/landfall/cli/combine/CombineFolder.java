@@ -231,6 +231,7 @@ final class CombineFolder {
         }
         draft.unfit()
                 .forEach(file -> remarks.refused.put(file.name(), file.reason().english()));
+        draft.proposals().forEach(remarks::addDraft);
         sideFiles.addAll(names);
         draft.unfit().forEach(file -> sideFiles.remove(file.name()));
         draft.proposals().forEach(proposal -> proposal.files().forEach(file -> sideFiles.remove(file.name())));

@@ -10,9 +10,11 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.draft.FolderDraft;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.DatasetChecks;
 import io.landfall.engine.preview.ZoneRequest;
+import io.landfall.engine.sql.SqlCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,12 +51,24 @@ final class Remarks {
     /** They continue one table by their names and months, but their headers put them into another. */
     final Set<String> splitOff = new TreeSet<>();
 
+    /** Warnings of the drafts, for those of the files that will count. */
+    private final Map<String, String> drafted = new TreeMap<>();
+
     /** How many files a total lacks. */
     long missingFiles() {
         return Stream.of(refused.keySet(), waiting.keySet(), splitOff)
                 .flatMap(Set::stream)
                 .distinct()
                 .count();
+    }
+
+    /** Warns if a table lacks a column that it would have with DuckDB. */
+    void addDraft(FolderDraft.Proposal proposal) {
+        if (proposal.draft().lacksTime()) {
+            String text = "the rows lack their time, which needs a formula. "
+                    + SqlCheck.noEngine().english();
+            proposal.files().forEach(file -> drafted.put(file.name(), text));
+        }
     }
 
     /** Adds the notice on offsets that disagree with the zone of a dataset, under the name of its contract. */
@@ -115,6 +129,9 @@ final class Remarks {
         } else {
             if (status == FileStatus.AMBER || !checked.failures().isEmpty()) {
                 warnings.put(name, Message.all(doubts).english());
+            }
+            if (drafted.containsKey(name)) {
+                warnings.merge(name, drafted.get(name), (own, draft) -> own + "; " + draft);
             }
             if (!state.ended(version.id()).isEmpty()) {
                 leftOut.put(name, "some of its rows count in other files");

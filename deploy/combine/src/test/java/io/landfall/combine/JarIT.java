@@ -81,6 +81,17 @@ class JarIT {
     }
 
     @Test
+    void warnsOfARecordingWhoseTimeItCannotCalculate() throws Exception {
+        StringBuilder run = new StringBuilder("Sample rate: 2 kHz\nLeft (N),Right (N)\n");
+        for (int row = 0; row < 200; row++) {
+            run.append(Math.sin(row / 9.0) + "," + Math.cos(row / 9.0) + "\n");
+        }
+        Files.writeString(Files.createDirectory(folder.resolve("runs")).resolve("run.csv"), run);
+        assertThat(laptop.run(0, JAVA, "combine", "runs", "--out", "all.csv").out())
+                .contains("run.csv: the rows lack their time", "duckdb_jdbc.jar");
+    }
+
+    @Test
     void offersOnlyItsOwnVerbs() throws Exception {
         String help = laptop.run(0, JAVA, "help").out();
         assertThat(help.lines()

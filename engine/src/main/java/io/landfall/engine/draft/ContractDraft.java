@@ -57,6 +57,9 @@ public record ContractDraft(
         List<HeaderHistory.File> headers,
         Map<SourceFile, Inspection> inspections,
         Function<ContractDraft, List<String>> findRules) {
+    static final String LACKS_TIME =
+            "# The time of a row needs a formula. For that, draft again with duckdb_jdbc.jar beside the program.\n";
+
     private static final int MOST_REJECTS = 20;
 
     /**
@@ -76,6 +79,11 @@ public record ContractDraft(
                 ? CleanNames.dataset(FileKind.stem(files.get(0).name()))
                 : dataset;
         return TableDraft.of(samples, name, "", questions).triedOn(files);
+    }
+
+    /** Whether a recording's calculated time is left out, since there is no DuckDB. */
+    public boolean lacksTime() {
+        return yaml.contains(LACKS_TIME);
     }
 
     /** This draft with trials. */

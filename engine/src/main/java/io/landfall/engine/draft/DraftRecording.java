@@ -127,7 +127,6 @@ record DraftRecording(
                 : ClockParts.edits(plain, clock, roles.getOrDefault("date", ""));
         return edits.isEmpty() || SqlCheck.hasEngine()
                 ? TableDraft.edited(yaml, edits)
-                : yaml
-                        + "# The time of a row needs a formula. For that, draft again with duckdb_jdbc.jar beside the program.\n";
+                : yaml + ContractDraft.LACKS_TIME;
     }
 }

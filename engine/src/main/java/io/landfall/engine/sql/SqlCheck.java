@@ -24,6 +24,11 @@ public final class SqlCheck {
         return SqlCheck.class.getResource("/org/duckdb/DuckDBDriver.class") != null;
     }
 
+    /** Says which file to add. */
+    public static Message noEngine() {
+        return Message.of("sql.no-engine").with("version", DRIVER_VERSION);
+    }
+
     /** Throws {@link InvalidContractException}, with the file to add, if a contract needs DuckDB and there is none. */
     public static void requireEngine(DatasetContract contract) throws IOException {
         if (contract.sql().isPresent() && !hasEngine()) {
@@ -69,8 +74,7 @@ public final class SqlCheck {
     private static Optional<Mistake> mistake(DatasetContract contract, Map<String, DatasetContract> others)
             throws IOException {
         if (!hasEngine()) {
-            return Optional.of(
-                    new Mistake("DuckDB", 0, 0, Message.of("sql.no-engine").with("version", DRIVER_VERSION)));
+            return Optional.of(new Mistake("DuckDB", 0, 0, noEngine()));
         }
         try {
             return ApplySql.mistake(contract, others);
