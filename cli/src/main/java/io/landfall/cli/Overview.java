@@ -1,7 +1,7 @@
 package io.landfall.cli;
 
 import io.landfall.cli.Word.Needs;
-import io.landfall.cli.context.ToolContext;
+import io.landfall.cli.context.VerbLine;
 import io.landfall.contract.command.Verb;
 import java.util.List;
 import java.util.stream.Stream;
@@ -64,7 +64,7 @@ final class Overview {
         StringBuilder text = new StringBuilder("""
                 Usage: %s <verb> [options]
                 Turns the files that people send into checked tables, totals and reports.
-                """.formatted(ToolContext.program()));
+                """.formatted(VerbLine.program()));
         for (Group group : groups) {
             List<String> words = group.words(available);
             if (!words.isEmpty()) {

@@ -56,11 +56,6 @@ public record ToolContext(
                 Boolean.getBoolean("landfall.interactive"));
     }
 
-    /** What a person types before a verb. */
-    public static String program() {
-        return Boolean.getBoolean("landfall.jar") ? "java -jar landfall-combine.jar" : "./landfall";
-    }
-
     /** A file of this machine. */
     public SourceFile file(String name) throws WrongInputException {
         Path path = folder.resolve(name);

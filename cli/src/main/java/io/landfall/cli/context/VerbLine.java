@@ -18,9 +18,14 @@ public final class VerbLine {
 
     private VerbLine() {}
 
+    /** What a person types before a verb. */
+    public static String program() {
+        return Boolean.getBoolean("landfall.jar") ? "java -jar landfall-combine.jar" : "./landfall";
+    }
+
     /** The program with these verbs, which reports their failures on the terminal. */
     public static CommandLine root(Terminal terminal, List<CommandLine> verbs) {
-        CommandLine root = of(CommandLine.Model.CommandSpec.create().name(ToolContext.program()));
+        CommandLine root = of(CommandLine.Model.CommandSpec.create().name(program()));
         for (CommandLine verb : verbs) {
             root.addSubcommand(verb).setExpandAtFiles(verb.isExpandAtFiles()); // picocli asks the root
         }

@@ -60,7 +60,7 @@ public final class CheckCommand implements Callable<Integer> {
         if (files.isEmpty()) {
             contracts.addAll(ContractReader.readFolder(context.datasets()));
             if (contracts.isEmpty()) {
-                throw new WrongInputException(context.datasets() + " holds no contract; " + ToolContext.program()
+                throw new WrongInputException(context.datasets() + " holds no contract; " + VerbLine.program()
                         + " draft <file> proposes one");
             }
         }

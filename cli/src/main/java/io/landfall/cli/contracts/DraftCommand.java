@@ -150,7 +150,7 @@ public final class DraftCommand implements Callable<Integer> {
         boolean isJar = Boolean.getBoolean("landfall.jar");
         String save = "To use the contract, add --out " + (isJar ? "" : "datasets/") + name + ".odcs.yaml";
         String use = isJar
-                ? "To use it: " + ToolContext.program() + " combine <folder> --out all.xlsx --contract <this file>"
+                ? "To use it: " + VerbLine.program() + " combine <folder> --out all.xlsx --contract <this file>"
                 : "./landfall apply puts the contract into force; then put files into inbox/" + name + "/";
         context.err().println(out.isPresent() ? use : save);
     }
@@ -171,7 +171,7 @@ public final class DraftCommand implements Callable<Integer> {
             long faulty = trials.stream().filter(DraftCommand::hasFault).count();
             PrintStream err = context.err();
             err.printf(Locale.ROOT, "All %,d files: %,d of %,d rows pass.%n", files.size(), rows - rejected, rows);
-            err.println("Files with rejected rows or failed checks: " + faulty + ". " + ToolContext.program()
+            err.println("Files with rejected rows or failed checks: " + faulty + ". " + VerbLine.program()
                     + " try shows every file.");
         }
     }
