@@ -98,6 +98,18 @@ class CombineChecksTest {
                 .contains("nothing-twice holds", "folder-agrees holds");
     }
 
+    @Test
+    void takesAnAnswerThatCannotHoldForLaterFiles() throws IOException {
+        Path offices = Path.of("../samples/offices").toAbsolutePath();
+
+        // The corrected copy is outside the folder of its sender.
+        combine(offices.toString(), "--out", "all.csv", "--yes");
+
+        assertThat(Files.readString(root.resolve("all.csv")))
+                .contains("South 2026-03 corrected.csv")
+                .doesNotContain("South 2026-03.csv");
+    }
+
     private String combine(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(

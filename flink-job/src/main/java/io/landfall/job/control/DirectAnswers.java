@@ -25,13 +25,23 @@ public final class DirectAnswers {
     /** Answers a question for all files that wait with it, and from now on if that is possible. Returns the reason of a refusal. */
     public static Optional<Message> answer(DirectJob job, String dataset, Question question, Question.Choice choice)
             throws IOException, InterruptedException {
+        Optional<Message> refusal = answer(job, dataset, question, choice, Choices.canLast(question, choice));
+        // Only the history knows whether a question is about another sender's rows. Such an answer can't last.
+        return refusal.isPresent() && refusal.get().code().equals("answer.cannot-last")
+                ? answer(job, dataset, question, choice, false)
+                : refusal;
+    }
+
+    private static Optional<Message> answer(
+            DirectJob job, String dataset, Question question, Question.Choice choice, boolean lasting)
+            throws IOException, InterruptedException {
         Command command = new Command(
                 Verb.ANSWER.word(),
                 Map.of(
                         "dataset", dataset,
                         "question", question.id(),
                         "choice", Choices.argument(choice),
-                        "lasting", String.valueOf(Choices.canLast(question, choice))),
+                        "lasting", String.valueOf(lasting)),
                 BY);
         String id = BY + "-" + UUID.randomUUID();
         StageEvent event = new StageEvent(id, id, BY, Instant.now(), 0, command);
