@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,9 @@ import java.util.stream.Collectors;
  * first to write a number wins, and the other decides again. Safe for several threads.
  */
 public final class Commits {
+    /** A claim takes dozens of calls to HDFS, and seconds on a busy machine. */
+    private static final int FIRST_PATHS = 10;
+
     private static final Map<String, Commits> BY_ROOT = new ConcurrentHashMap<>();
 
     private final Hdfs hdfs;
@@ -112,8 +116,21 @@ public final class Commits {
 
     /** Takes up the contract in force, and completes what a lost process has left. */
     public Committed catchUp(String dataset) throws IOException {
+        return catchUp(dataset, path -> true);
+    }
+
+    private Committed catchUp(String dataset, Predicate<String> paths) throws IOException {
         Committed done = withCorrections(dataset, locked(dataset, Transaction::catchUp), true);
-        return withOutdatedChecks(dataset, withOutdatedRows(dataset, done, path -> true));
+        return withOutdatedChecks(dataset, withOutdatedRows(dataset, done, paths));
+    }
+
+    /**
+     * The same for a person who waits, so it claims only the first outdated files. {@link CatchUp} claims the others as soon as the
+     * next scan sees the new contract.
+     */
+    public Committed beginCatchUp(String dataset) throws IOException {
+        Set<String> first = new HashSet<>();
+        return catchUp(dataset, path -> first.contains(path) || (first.size() < FIRST_PATHS && first.add(path)));
     }
 
     /** Costs no read and no lock unless the dataset is a form. */

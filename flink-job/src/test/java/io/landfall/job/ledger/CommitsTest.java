@@ -202,6 +202,20 @@ class CommitsTest {
     }
 
     @Test
+    void aSavedContractClaimsTenOutdatedFilesAndTheNextScanAll() throws Exception {
+        Commits process = sales.process();
+        for (int id = 1; id <= 13; id++) {
+            process.seal(sales.unit("day-" + id, 1, id + ",10"));
+        }
+        sales.retypeAmounts();
+
+        List<Claim> first = process.beginCatchUp(DATASET).claims();
+
+        assertThat(first).hasSize(10);
+        assertThat(process.catchUp(DATASET).claims()).hasSize(13).containsAll(first);
+    }
+
+    @Test
     void aGenerationThatWasReservedInVainIsClosed() throws Exception {
         sales.process().seal(sales.unit("a", 1, ROWS));
         new UnsettledPaths(hdfs, DATASET).mark(file("a", 1).fileId(), 2);

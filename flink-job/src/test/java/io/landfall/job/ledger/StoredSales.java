@@ -88,6 +88,16 @@ final class StoredSales {
                 Hdfs.scratchRoot(folder.resolve("root")), Files.createDirectory(folder.resolve("tables")), property);
     }
 
+    /** Puts a series in force under which all stored rows are outdated. */
+    void retypeAmounts() throws IOException {
+        byte[] yaml = CONTRACT.formatted("  - {property: landfall.series, value: additions}\n")
+                .replace("integer", "string")
+                .replace("1.0.0", "2.0.0")
+                .getBytes(StandardCharsets.UTF_8);
+        new ApplyContracts(hdfs, Clock.systemUTC())
+                .apply(List.of(new ContractReader.Document("sales.odcs.yaml", yaml)), "test");
+    }
+
     static FileRef file(String name, int generation) {
         return new FileRef(DATASET, FileRef.idOf(DATASET, name), generation, name);
     }

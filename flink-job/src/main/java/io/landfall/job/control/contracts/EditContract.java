@@ -51,7 +51,9 @@ public final class EditContract implements Handler {
                 order,
                 seen.isPresent() ? new Attributes(store.document(dataset, seen.get())) : now,
                 ContractChanges.edits(order, now.contract()));
+        // With a file, the reply counts all that are read again.
+        boolean hasFile = order.find(Argument.FILE_ID).isPresent();
         return Answer.done(isChanged ? Message.of("edit.saved") : Message.of("edit.same"))
-                .with(commits.catchUp(dataset));
+                .with(hasFile ? commits.catchUp(dataset) : commits.beginCatchUp(dataset));
     }
 }

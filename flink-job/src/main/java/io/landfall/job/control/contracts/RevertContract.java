@@ -49,6 +49,6 @@ public final class RevertContract implements Handler {
         String dataset = order.dataset(contracts);
         applying.revert(dataset, order.find(Argument.CONTRACT).orElse(""), order.requestedBy());
         contracts.latest();
-        return Answer.done(Message.of("edit.reverted")).with(commits.catchUp(dataset));
+        return Answer.done(Message.of("edit.reverted")).with(commits.beginCatchUp(dataset));
     }
 }
