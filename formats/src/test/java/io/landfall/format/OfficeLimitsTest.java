@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The limits in docs/reference/files/formats.md hold in a JVM of 256 MB. {@code -Dlandfall.large=true} adds the files that take long. */
+/** The limits in docs/reference/limits.md hold in a JVM of 256 MB. {@code -Dlandfall.large=true} adds the files that take long. */
 @Tag("heavy")
 class OfficeLimitsTest {
     private static final int MB = 1 << 20;

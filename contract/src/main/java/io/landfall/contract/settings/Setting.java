@@ -1,7 +1,7 @@
 package io.landfall.contract.settings;
 
 /**
- * All settings of Landfall. {@code .env.example} is generated from them. Secrets can also be read from a file that
+ * All settings of Landfall. {@code .env.example} and the page of settings are generated from them. Secrets can also be read from a file that
  * {@code <NAME>_FILE} names.
  */
 public enum Setting {
@@ -98,7 +98,7 @@ public enum Setting {
             "Proxy for Telegram, APIs and schema registries: http://host:port or socks5://host:port, with user@ before the"
                     + " host for a login."),
     /** Proxy's password. */
-    PROXY_PASSWORD(Kind.SECRET, "", "Password of that user."),
+    PROXY_PASSWORD(Kind.SECRET, "", "Password of the user at the proxy."),
     /** Exceptions from the proxy. */
     NO_PROXY(
             Kind.TEXT,
@@ -164,7 +164,7 @@ public enum Setting {
     /** PostgreSQL's user. */
     POSTGRES_USER(Kind.TEXT, "landfall", "User that makes and fills the tables."),
     /** PostgreSQL's password. */
-    POSTGRES_PASSWORD(Kind.SECRET, "", "Password of that user."),
+    POSTGRES_PASSWORD(Kind.SECRET, "", "Password of LANDFALL_POSTGRES_USER."),
     /** Password for people. */
     POSTGRES_READER_PASSWORD(
             Kind.SECRET,
@@ -190,7 +190,7 @@ public enum Setting {
             "Cassandra for datasets whose contracts want it: cassandra://user@host:port/keyspace?datacenter=name. The local run"
                     + " has one of its own if it is empty: ./landfall up cassandra."),
     /** Cassandra's password. */
-    CASSANDRA_PASSWORD(Kind.SECRET, "", "Password of that user."),
+    CASSANDRA_PASSWORD(Kind.SECRET, "", "Password of the user at Cassandra."),
 
     /** Data of the local run. */
     VAR(Kind.PATH, "var", "Local run: folder for all data, logs and process ids."),

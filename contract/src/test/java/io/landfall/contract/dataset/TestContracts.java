@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Contracts for tests. */
-final class TestContracts {
+public final class TestContracts {
     /** The project's root, relative to the module in which tests run. */
     static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
@@ -150,7 +150,7 @@ final class TestContracts {
 
     private TestContracts() {}
 
-    static DatasetContract read(String yaml) {
+    public static DatasetContract read(String yaml) {
         return ContractReader.read("test.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -1,7 +1,5 @@
 package io.landfall.contract.schema;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
@@ -10,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.reference.GeneratedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,16 +43,10 @@ class CommandSchemaTest {
                 }
             }
         }
-        if (Boolean.getBoolean("page.write")) {
-            DefaultPrettyPrinter printer = new DefaultPrettyPrinter(Separators.createDefaultInstance()
-                            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
-                            .withArrayEmptySeparator(""))
-                    .withArrayIndenter(new DefaultIndenter());
-            Files.writeString(FILE, Json.mapper().writer(printer).writeValueAsString(schema) + "\n");
-        }
-
-        assertThat(Json.read(Files.readAllBytes(FILE), ObjectNode.class))
-                .as("run this test with -Dpage.write to write %s again", FILE)
-                .isEqualTo(schema);
+        DefaultPrettyPrinter printer = new DefaultPrettyPrinter(Separators.createDefaultInstance()
+                        .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                        .withArrayEmptySeparator(""))
+                .withArrayIndenter(new DefaultIndenter());
+        GeneratedFile.check(FILE, Json.mapper().writer(printer).writeValueAsString(schema) + "\n");
     }
 }

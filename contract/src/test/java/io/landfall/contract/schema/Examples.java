@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One event of each type, as a run over a sample would publish it; {@code docs/reference/programs/events.md} shows the same. */
-final class Examples {
+/** One event of each type, as a run over a sample would publish it; {@code docs/reference/event-types.md} shows the same. */
+public final class Examples {
     static final FileRef FILE =
             new FileRef("vehicle-recording", FileRef.idOf("vehicle-recording", "run-0417.csv"), 1, "run-0417.csv");
     static final Instant TIME = Instant.parse("2026-04-17T09:30:12.345Z");
@@ -149,7 +149,7 @@ final class Examples {
     }
 
     /** A file that is reported before it is taken. */
-    static final EventData.FileArrived WAITING = new EventData.FileArrived(
+    public static final EventData.FileArrived WAITING = new EventData.FileArrived(
             FILE,
             1_056_293,
             TIME,
@@ -159,7 +159,7 @@ final class Examples {
     private static final Document PDF = new Document("pdf", "vehicle-recording/run-0417.pdf", 48_211, "ab".repeat(32));
 
     /** All data, in the order of the event types. */
-    static final List<EventData> DATA = List.of(
+    public static final List<EventData> DATA = List.of(
             new EventData.FileArrived(FILE, 1_056_293, TIME, ArrivalState.WHOLE, Optional.empty()),
             new EventData.FileLanded(FILE, 1_056_293, SHA256, Layout.raw(UNIT, DAY), 1),
             new EventData.FileProgress(FILE, 1, 1, 3000),

@@ -2,6 +2,7 @@ package io.landfall.contract.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.reference.GeneratedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,22 +10,14 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that {@code .env.example} matches {@link Setting}. After a change of a setting, {@code mvn -Dquick test -pl
- * contract -Dtest=EnvExampleTest -Denv.example.write=true} regenerates the file.
- */
+/** Generates {@code .env.example} from {@link Setting}. */
 class EnvExampleTest {
     private static final Path FILE = Path.of("../.env.example");
     private static final int WIDTH = 110;
 
     @Test
     void listsEverySettingInOrderWithDescriptionAndDefault() throws IOException {
-        if (Boolean.getBoolean("env.example.write")) {
-            Files.writeString(FILE, expected());
-        }
-        assertThat(FILE)
-                .as("regenerate it: mvn -Dquick test -pl contract -Dtest=EnvExampleTest -Denv.example.write=true")
-                .hasContent(expected());
+        GeneratedFile.check(FILE, expected());
     }
 
     @Test

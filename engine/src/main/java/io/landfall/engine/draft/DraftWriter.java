@@ -77,7 +77,7 @@ final class DraftWriter {
                         ? ". Remarks show what this file contains; they are not rules."
                         : " and " + (kinds.size() - 1)
                                 + " more. Remarks show what was read of them; they are not rules."));
-        line("# docs/reference/datasets/contracts.md explains every key.");
+        line("# docs/reference/contract-keys.md explains every key.");
         line("apiVersion: v3.1.0");
         line("kind: DataContract");
         line("id: " + text(dataset));

@@ -92,18 +92,25 @@ final class InboxEnumerator implements SplitEnumerator<InboxSplit, InboxState> {
     @Override
     public void start() {
         MetricGroup metrics = context.metricGroup();
+        // Metric mountState: The state of the inbox: 0 LIVE, 1 STALE, 2 EMPTY, 3 DEAD, -1 not known yet.
         gauge(
                 metrics,
                 "mountState",
                 () -> mount.reported().map(InboxEnumerator::number).orElse(-1));
+        // Metric scanAgeMillis: The time since the last scan.
         gauge(metrics, "scanAgeMillis", () -> age().toMillis());
+        // Metric scanDurationMillis: How long the last scan took.
         gauge(
                 metrics,
                 "scanDurationMillis",
                 () -> reported(report -> report.took().toMillis()));
+        // Metric scanErrors: What could not be read, in all scans.
         gauge(metrics, "scanErrors", errors::get);
+        // Metric filesPresent: Files in the inbox.
         gauge(metrics, "filesPresent", () -> reported(ScanReport::present));
+        // Metric filesWaiting: Files in the inbox that are not complete.
         gauge(metrics, "filesWaiting", () -> reported(ScanReport::waiting));
+        // Metric longestWaitMillis: The longest wait of such a file.
         gauge(
                 metrics,
                 "longestWaitMillis",

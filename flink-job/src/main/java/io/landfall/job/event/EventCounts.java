@@ -54,11 +54,16 @@ final class EventCounts {
         static Of dataset(MetricGroup all, String dataset) {
             MetricGroup group = all.addGroup("dataset", dataset);
             Map<String, Counter> files = new HashMap<>();
+            // Metric stage_files{dataset, stage}: Files by stage: waiting, asking, arrived, landed, sealed,
+            // corrected, withdrawn, failed or cleared.
             STAGES.forEach(
                     stage -> files.put(stage, group.addGroup("stage", stage).counter("files")));
             Map<String, Counter> rows = new HashMap<>();
+            // Metric outcome_rows{dataset, outcome}: Rows of sealed files: read, stored, quarantined or skipped.
             OUTCOMES.forEach(outcome ->
                     rows.put(outcome, group.addGroup("outcome", outcome).counter("rows")));
+            // Metric landedBytes{dataset}: Bytes that were copied to HDFS.
+            // Metric oversizedFiles{dataset}: Files that were larger than their contract expects.
             return new Of(files, rows, group.counter("landedBytes"), group.counter("oversizedFiles"));
         }
 

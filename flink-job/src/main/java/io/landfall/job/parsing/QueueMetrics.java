@@ -23,9 +23,11 @@ final class QueueMetrics {
     QueueMetrics(MetricGroup group, Clock clock) {
         this.group = group.addGroup("landfall");
         this.clock = clock;
+        // Metric queueLength: Units of work that have landed and are not sealed.
         this.group.gauge(
                 "queueLength",
                 () -> standing.values().stream().mapToLong(Standing::length).sum());
+        // Metric queueAgeMillis: The age of the oldest such unit, without paused datasets.
         this.group.gauge(
                 "queueAgeMillis",
                 () -> standing.values().stream().mapToLong(this::age).max().orElse(0));
@@ -52,7 +54,9 @@ final class QueueMetrics {
 
     private MetricGroup describe(String dataset) {
         MetricGroup of = group.addGroup("dataset", dataset);
+        // Metric dataset_queueLength{dataset}: The units of one dataset.
         of.gauge("queueLength", () -> of(dataset).length());
+        // Metric dataset_queueAgeMillis{dataset}: The age of its oldest unit; 0 while it is paused.
         of.gauge("queueAgeMillis", () -> age(of(dataset)));
         return of;
     }

@@ -10,39 +10,41 @@ import java.util.stream.Stream;
 
 /** The words that a mark may begin with. */
 public enum MarkWord {
-    DATASET("dataset", "набор данных"),
-    PERIOD("period", "период"),
-    FIRST_DAY("first day", "первый день"),
-    LAST_DAY("last day", "последний день"),
-    FILE("file", "файл"),
-    VERDICT("verdict", "оценка"),
-    REASONS("reasons", "причины"),
-    REPORT_NUMBER("report number", "номер протокола"),
-    AIM("aim", "цель"),
-    CONCLUSION("conclusion", "заключение"),
-    ROW_NUMBER("row number", "номер строки"),
-    LIMIT_QUANTITY("limit quantity", "предел величина"),
-    LIMIT_REQUIREMENT("limit requirement", "предел требование"),
-    LIMIT_MEASURED("limit measured", "предел измерено"),
-    LIMIT_TIME("limit time", "предел время"),
-    LIMIT_COVERAGE("limit coverage", "предел охват"),
-    LIMIT_GAP("limit gap", "предел пропуск"),
-    LIMIT_VERDICT("limit verdict", "предел оценка"),
-    EACH_SENDER("each sender", "каждый отправитель"),
-    EACH_FILE("each file", "каждый файл"),
-    EACH_LINE("each line", "каждая строка"),
-    EACH_DAY("each day", "каждый день"),
-    EACH_MONTH("each month", "каждый месяц"),
-    EACH("each", "каждое"),
-    CHART("chart", "график"),
-    AGAINST("against", "от");
+    DATASET("dataset", "набор данных", "The name of the dataset."),
+    PERIOD("period", "период", "The days of the report, or the date of the run."),
+    FIRST_DAY("first day", "первый день", "The first day of that period."),
+    LAST_DAY("last day", "последний день", "The last day of that period."),
+    FILE("file", "файл", "The name of the file."),
+    VERDICT("verdict", "оценка", "The verdict of the run; of several runs, the worst."),
+    REASONS("reasons", "причины", "The reasons for that verdict."),
+    REPORT_NUMBER("report number", "номер протокола", "The number that came with the run or was typed."),
+    AIM("aim", "цель", "The aim that came with the run or was typed."),
+    CONCLUSION("conclusion", "заключение", "The conclusion that came with the run or was typed."),
+    ROW_NUMBER("row number", "номер строки", "The number of a repeated row, from 1."),
+    LIMIT_QUANTITY("limit quantity", "предел величина", "The channel of a limit, with its unit."),
+    LIMIT_REQUIREMENT("limit requirement", "предел требование", "The bounds and the phase of a limit."),
+    LIMIT_MEASURED("limit measured", "предел измерено", "The worst value within the limit's phase."),
+    LIMIT_TIME("limit time", "предел время", "The time of the worst value."),
+    LIMIT_COVERAGE("limit coverage", "предел охват", "The share of the limit's phase that was measured."),
+    LIMIT_GAP("limit gap", "предел пропуск", "The longest time without readings."),
+    LIMIT_VERDICT("limit verdict", "предел оценка", "The verdict of a limit."),
+    EACH_SENDER("each sender", "каждый отправитель", "The name of each sender."),
+    EACH_FILE("each file", "каждый файл", "The name of each file."),
+    EACH_LINE("each line", "каждая строка", "The name of each line of a fixed form."),
+    EACH_DAY("each day", "каждый день", "Each day."),
+    EACH_MONTH("each month", "каждый месяц", "Each month."),
+    EACH("each", "каждое", "Each value of the column that follows."),
+    CHART("chart", "график", "The channel that follows, over time, with phases and limits."),
+    AGAINST("against", "от", "In a chart: one channel against another, in the order of the rows that have both.");
 
     private final String english;
     private final String russian;
+    private final String meaning;
 
-    MarkWord(String english, String russian) {
+    MarkWord(String english, String russian, String meaning) {
         this.english = english;
         this.russian = russian;
+        this.meaning = meaning;
     }
 
     /** Finds words of either language, in any case. */
@@ -54,6 +56,11 @@ public enum MarkWord {
 
     public String in(String language) {
         return language.equals("ru") ? russian : english;
+    }
+
+    /** What it shows, for the manual. */
+    public String meaning() {
+        return meaning;
     }
 
     boolean isOfLimit() {

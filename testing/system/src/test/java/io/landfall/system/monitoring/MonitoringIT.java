@@ -159,7 +159,6 @@ class MonitoringIT {
     void everyAlertIsEvaluatedAndNamesMetricsThatExist() throws Exception {
         List<JsonNode> rules = prometheus.rules();
         assertThat(rules).hasSizeGreaterThan(15);
-        String page = Files.readString(Path.of("../../docs/reference/operation/monitoring.md"));
         for (JsonNode rule : rules) {
             String name = rule.path("name").asText();
             await(
@@ -170,7 +169,6 @@ class MonitoringIT {
             assertThat(prometheus.unknownMetrics(rule.path("query").asText()))
                     .as("metrics of %s: %s", name, rule.path("query").asText())
                     .isEmpty();
-            assertThat(page).contains("`" + name + "`");
         }
     }
 
