@@ -210,7 +210,7 @@ class OverviewTest {
 
     @Test
     @Tag("long")
-    @SuppressWarnings("SystemOut") // the figures of docs/reference/people/senders.md
+    @SuppressWarnings("SystemOut") // prints the measured times
     void answersQuicklyWithAHundredThousandFiles() throws Exception {
         try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
             FileRef file = offices.store("a.csv", "North", "2026-02-01", 1, 1);
