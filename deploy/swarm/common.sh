@@ -114,7 +114,7 @@ check_swarm() {
   main=$(main_host)
   other=$(other_host)
   [ "$(docker info --format '{{.Swarm.ControlAvailable}}')" = true ] ||
-    fail "this is not a manager of a swarm; docs/reference/operation/two-hosts.md says how to make one"
+    fail "this is not a manager of a swarm; docs/server/two-hosts.md says how to make one"
   nodes=$(docker node ls -q)
   if [ "$(wc -l <<<"$nodes")" -eq 1 ] && ! has_node "$main"; then
     docker node update --label-add "landfall.host=$main" "$nodes" >/dev/null
@@ -125,7 +125,7 @@ check_swarm() {
     fail "no node has the label landfall.host=$other: docker node update --label-add landfall.host=$other <node>"
   has_node "$other" ||
     echo "host $main works alone: there is one copy of everything, and nothing goes on while it is down." \
-      "Make backups (docs/reference/operation/backup.md), or add a second host (docs/reference/operation/two-hosts.md)"
+      "Make backups (docs/server/backup.md), or add a second host (docs/server/two-hosts.md)"
 }
 
 # One network for all services. Docker can't change whether an existing one is encrypted.

@@ -55,7 +55,7 @@ public final class Restore {
         if (!hdfs.list("").isEmpty()) {
             throw Refusal.broken(
                     "there are data of Landfall already, and a backup is only restored where there are none;"
-                            + " docs/reference/operation/backup.md says how to remove them");
+                            + " docs/server/backup.md says how to remove them");
         }
         List<BackupFile> files = files(backup);
         Backup.Content content = Backup.Content.of(backup);
