@@ -107,7 +107,7 @@ class TokensTest {
         }
         assertThat(List.of(
                         description.root().at("/info/description").asText(),
-                        Files.readString(Path.of("../docs/reference/programs/api.md"))))
+                        Files.readString(Path.of("../docs/reference/limits.md"))))
                 .allSatisfy(text -> assertThat(text)
                         .contains(
                                 TokenGate.MAX_REQUESTS_OF_A_TOKEN + " requests of a token at a time, and "
