@@ -13,6 +13,7 @@ import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
+import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.claim.ClaimFiles;
 import io.landfall.job.landing.generation.FileHistory;
 import io.landfall.job.ledger.Commits;
@@ -242,7 +243,7 @@ public final class RunningJob implements AutoCloseable {
      *
      * @param below its place in the dataset's folder: empty, or ending with a slash
      */
-    void dropAsOneUnit(String dataset, String below, Path prepared) throws IOException {
+    Claim dropAsOneUnit(String dataset, String below, Path prepared) throws IOException {
         String contract =
                 new JobContracts(() -> store).of(dataset).orElseThrow().sha256();
         Instant modified = Instant.now().truncatedTo(ChronoUnit.MILLIS);
@@ -261,8 +262,10 @@ public final class RunningJob implements AutoCloseable {
                         List.of()));
             }
         }
-        assertThat(new ClaimFiles(store).claim(dataset, settled)).hasSize(1);
+        List<Claim> claims = new ClaimFiles(store).claim(dataset, settled);
+        assertThat(claims).hasSize(1);
         Files.move(prepared, inbox().resolve(dataset).resolve(below), StandardCopyOption.ATOMIC_MOVE);
+        return claims.get(0);
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.formula.FormulaText;
-import io.landfall.engine.draft.ProveRules.Candidate;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +26,7 @@ final class DraftRules {
 
     /** A column by its name in formulas, with NaN for cells that have no number. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Numbers(int index, String name, boolean isSummed, ColumnType type, int scale, double[] values) {}
+    private record Numbers(String name, boolean isSummed, ColumnType type, int scale, double[] values) {}
 
     private DraftRules() {}
 
@@ -39,7 +38,6 @@ final class DraftRules {
                         && files.stream().allMatch(file -> file.has(column.name())))
                 .limit(MAX_NUMBERS)
                 .map(column -> new Numbers(
-                        contract.indexOf(column.name()),
                         FormulaText.bracketed(contract.formulaNames().spelling(column.name())),
                         contract.overview().sums().contains(column.name()),
                         column.type(),
@@ -55,15 +53,14 @@ final class DraftRules {
                                 .count()
                         >= MIN_ROWS)
                 .toList();
-        List<Candidate> rules = new ArrayList<>();
+        List<String> rules = new ArrayList<>();
         for (Numbers column :
                 numbers.stream().filter(Numbers::isSummed).limit(MAX_SUMMED).toList()) {
             if (DoubleStream.of(column.values()).noneMatch(Double::isNaN)) {
-                rules.add(new Candidate(
-                        "NOT(ISBLANK(" + column.name() + "))", row -> Double.isNaN(row.applyAsDouble(column.index()))));
+                rules.add("NOT(ISBLANK(" + column.name() + "))");
             }
             if (DoubleStream.of(column.values()).noneMatch(value -> value < 0)) {
-                rules.add(new Candidate(column.name() + " >= 0", row -> row.applyAsDouble(column.index()) < 0));
+                rules.add(column.name() + " >= 0");
             }
         }
         numbers.stream()
@@ -73,13 +70,13 @@ final class DraftRules {
         return ProveRules.holding(rules, draft, files);
     }
 
-    private static Optional<Candidate> equation(Numbers result, List<Numbers> all) {
+    private static Optional<String> equation(Numbers result, List<Numbers> all) {
         List<Numbers> others =
                 all.stream().filter(column -> !column.equals(result)).toList();
         for (int first = 0; first < others.size(); first++) {
             Numbers one = others.get(first);
             for (Numbers other : others.subList(first + 1, others.size())) {
-                Optional<Candidate> found =
+                Optional<String> found =
                         equation(result, one, other, true).or(() -> equation(result, one, other, false));
                 if (found.isPresent()) {
                     return found;
@@ -90,7 +87,7 @@ final class DraftRules {
     }
 
     /** A result may be rounded to its last digit. Rows with an empty cell break no rule. */
-    private static Optional<Candidate> equation(Numbers result, Numbers one, Numbers other, boolean isProduct) {
+    private static Optional<String> equation(Numbers result, Numbers one, Numbers other, boolean isProduct) {
         double[] wanted = result.values();
         double[] left = one.values();
         double[] right = other.values();
@@ -119,9 +116,6 @@ final class DraftRules {
                 ? result.name() + " = " + one.name() + (isProduct ? " * " : " + ") + other.name()
                 : "ABS(" + result.name() + " - " + one.name() + (isProduct ? " * " : " - ") + other.name() + ") <= "
                         + margin;
-        return Optional.of(new Candidate(formula, row -> {
-            double found = operation.applyAsDouble(row.applyAsDouble(one.index()), row.applyAsDouble(other.index()));
-            return Math.abs(row.applyAsDouble(result.index()) - found) > tolerance;
-        }));
+        return Optional.of(formula);
     }
 }

@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param landedAt when the copies were complete
  * @param files all files that were claimed, in the claim's order
  * @param splits what one task reads and stores at once
- * @param sql what the contract's SQL works with, if it has any
+ * @param sql what the contract's SQL works with, if it writes the parts; otherwise those of the splits are final
  * @param answers what people answered for its one file; lasting answers are in the layouts that depend on them
  */
 public record Manifest(

@@ -71,7 +71,7 @@ public final class LocalRows {
             BatchPool pool,
             Predicate<SliceBatch> taker)
             throws IOException {
-        UnitSplit split = new UnitSplit(UnitRef.of(file.file()), LocalDate.EPOCH, 0, 1, false);
+        UnitSplit split = new UnitSplit(UnitRef.of(file.file()), LocalDate.EPOCH, 0, 1, false, false);
 
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
             for (RecordRange range : file.ranges()) {

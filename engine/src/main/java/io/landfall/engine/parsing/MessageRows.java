@@ -48,7 +48,7 @@ public final class MessageRows {
                 List.of(),
                 List.of(),
                 Map.of());
-        UnitSplit split = new UnitSplit(UnitRef.of(file), LocalDate.EPOCH, 0, 1, false);
+        UnitSplit split = new UnitSplit(UnitRef.of(file), LocalDate.EPOCH, 0, 1, false, false);
         RangeContext context = RangeContext.of(split, landed, all, contract, true);
         try (BatchReader reader = NameColumns.of(new TableReader(context, messages), context)) {
             SliceBatch batch = reader.next();

@@ -19,6 +19,7 @@ import io.landfall.engine.sql.SqlRequest.Others;
 import io.landfall.engine.sql.formula.Scope;
 import io.landfall.engine.storage.ComputedParts;
 import io.landfall.engine.storage.FileResult;
+import io.landfall.engine.storage.HeldParts;
 import io.landfall.engine.validation.RejectedRow;
 import io.landfall.format.csv.RecordRange;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has the SQL of a contract go over the typed rows of a file that was stored by its splits. What it stores and rejects becomes
- * parts of their own, and the results of the ranges name them in the place of the typed rows.
+ * parts of their own, and the results of the ranges name them in the place of the typed rows, unless these are final.
  */
 public final class ApplySql implements AutoCloseable {
     static final String STAGE = "sql";
@@ -207,7 +209,13 @@ public final class ApplySql implements AutoCloseable {
             ComputedParts.empty(folder.resolve(name), file.contract());
             return List.of(name);
         }
-        return copied(hdfs, file.parts().stream().map(Part::path).toList(), folder, "");
+        List<String> paths = new ArrayList<>();
+        for (Part part : file.parts()) {
+            // an earlier attempt to seal the unit may have moved it
+            boolean isHeld = file.isFinal() && part.kind() == Part.Kind.CURATED && !hdfs.exists(part.path());
+            paths.add(isHeld ? HeldParts.path(part) : part.path());
+        }
+        return copied(hdfs, paths, folder, "");
     }
 
     /**

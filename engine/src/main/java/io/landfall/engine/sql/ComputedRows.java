@@ -70,6 +70,11 @@ final class ComputedRows {
 
     /** What became of the file. */
     FileResult result(Path folder, SqlAnswer answer, int number) throws IOException {
+        if (file.isFinal()) {
+            FileResult own = file.result();
+            return new FileResult(file.ref(), own.ranges(), first, own.failure(), withLines(answer.warnings()))
+                    .summarised(own.summary(), false);
+        }
         Manifest manifest = file.manifest();
         ComputedParts written = new ComputedParts(hdfs, file.ref());
         List<Part> made = new ArrayList<>();

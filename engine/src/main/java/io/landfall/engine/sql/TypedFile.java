@@ -11,6 +11,7 @@ import io.landfall.engine.storage.FileResult;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.Original;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -62,14 +63,19 @@ public record TypedFile(
     }
 
     SqlInputs inputs() {
-        return manifest.sql().orElseThrow();
+        return manifest.sql().orElse(new SqlInputs(SqlInputs.ENGINE, List.of(), Optional.empty(), Optional.empty()));
+    }
+
+    /** Whether its parts stay, and SQL only finds the warnings. */
+    boolean isFinal() {
+        return manifest.sql().isEmpty();
     }
 
     /** The parts with the typed rows, each once. */
     List<Part> parts() {
         return result.ranges().stream()
                 .flatMap(range -> range.parts().stream())
-                .filter(part -> part.kind() == Part.Kind.CURATED)
+                .filter(part -> part.kind() == Part.Kind.CURATED || (isFinal() && part.kind() == Part.Kind.HELD))
                 .map(part -> new Part(part.kind(), part.path(), 0, part.bytes()))
                 .distinct()
                 .toList();

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param findings what its rows show, if its layout comes from head and tail
  * @param figures of its valid rows, if it is compared with earlier files
  * @param summary of its valid rows; empty if it must be read from the parts
+ * @param mayBreakRules whether SQL must look for warnings, although its parts are final
  */
 public record FileResult(
         FileRef file,
@@ -32,7 +33,8 @@ public record FileResult(
         List<Message> warnings,
         Optional<Findings> findings,
         Optional<Figures> figures,
-        Optional<RowSummary> summary) {
+        Optional<RowSummary> summary,
+        boolean mayBreakRules) {
     /** So many of a file's bad rows are shown to people at once. */
     static final int MAX_FIRST_REJECTS = 3;
 
@@ -50,15 +52,23 @@ public record FileResult(
             List<RejectedLine> firstRejects,
             Optional<Failure> failure,
             List<Message> warnings) {
-        this(file, ranges, firstRejects, failure, warnings, Optional.empty(), Optional.empty(), Optional.empty());
+        this(
+                file,
+                ranges,
+                firstRejects,
+                failure,
+                warnings,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     /** The same with further findings. */
     public FileResult plus(Optional<Findings> more) {
         Findings all = findings.orElse(Findings.NONE).plus(more.orElse(Findings.NONE));
-        return all.equals(Findings.NONE)
-                ? this
-                : new FileResult(file, ranges, firstRejects, failure, warnings, Optional.of(all), figures, summary);
+        Optional<Findings> found = all.equals(Findings.NONE) ? findings : Optional.of(all);
+        return new FileResult(file, ranges, firstRejects, failure, warnings, found, figures, summary, mayBreakRules);
     }
 
     /** The same with the figures of further rows. */
@@ -73,11 +83,13 @@ public record FileResult(
                         warnings,
                         findings,
                         figures.map(own -> own.plus(more.get())).or(() -> more),
-                        summary);
+                        summary,
+                        mayBreakRules);
     }
 
-    FileResult summarised(Optional<RowSummary> rows) {
-        return new FileResult(file, ranges, firstRejects, failure, warnings, findings, figures, rows);
+    /** The same with what its final rows show. */
+    public FileResult summarised(Optional<RowSummary> rows, boolean mayBreak) {
+        return new FileResult(file, ranges, firstRejects, failure, warnings, findings, figures, rows, mayBreak);
     }
 
     /** Joins the results of two splits of a file. */
@@ -92,7 +104,7 @@ public record FileResult(
                 .plus(next.findings)
                 .plusFigures(figures)
                 .plusFigures(next.figures)
-                .summarised(summary.flatMap(own -> next.summary.map(own::plus)));
+                .summarised(summary.flatMap(own -> next.summary.map(own::plus)), mayBreakRules || next.mayBreakRules);
     }
 
     /** Rows that no SQL went over. */

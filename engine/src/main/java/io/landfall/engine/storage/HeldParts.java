@@ -41,7 +41,7 @@ public final class HeldParts {
     }
 
     /** The place that a part gets when it is held. */
-    static String path(Part part) {
+    public static String path(Part part) {
         int name = part.path().lastIndexOf('/') + 1;
         String folder = part.path().substring(CURATED.length(), name);
         return "quarantine/" + folder

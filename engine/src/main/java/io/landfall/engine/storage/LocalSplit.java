@@ -20,7 +20,7 @@ public final class LocalSplit implements AutoCloseable {
         this.split = new StoredSplit(
                 writes,
                 new RowGroupPool(),
-                new UnitSplit(UnitRef.of(file), LocalDate.EPOCH, 0, 1, false),
+                new UnitSplit(UnitRef.of(file), LocalDate.EPOCH, 0, 1, false, true),
                 QuarantinePart.Writers.PLAIN);
     }
 

@@ -17,6 +17,7 @@ import io.landfall.engine.parsing.UnitSplit;
 import io.landfall.engine.storage.WriteBehind.PendingFile;
 import io.landfall.engine.unusual.FiguresSampler;
 import io.landfall.engine.validation.RejectedRow;
+import io.landfall.engine.validation.RuleScreen;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.format.csv.RecordRange;
 import java.io.IOException;
@@ -47,6 +48,7 @@ public final class StoredSplit {
     private @Nullable OpenQuarantine quarantine;
     private @Nullable StoredFile file;
     private @Nullable RowShape shape;
+    private @Nullable RuleScreen screen;
 
     public StoredSplit(WriteBehind writes, RowGroupPool groups, UnitSplit split, QuarantinePart.Writers rejects) {
         this.rejects = rejects;
@@ -88,6 +90,7 @@ public final class StoredSplit {
         private final Optional<FiguresSampler> sampler;
         private @Nullable StoredRange open;
         private boolean isHeld;
+        private boolean mayBreakRules;
         private Findings findings = Findings.NONE;
 
         StoredFile(FileRef file, DatasetContract contract, RowShape shape) {
@@ -124,7 +127,12 @@ public final class StoredSplit {
         }
         StoredRange range = of.range(context);
         of.findings = of.findings.plus(batch.findings());
-        of.summary.add(batch);
+        if (!split.awaitsSql()) {
+            of.summary.add(batch);
+            List<String> formulas = context.contract().evaluation().texts();
+            screen = screen == null ? new RuleScreen(context.contract(), formulas) : screen;
+            of.mayBreakRules = of.mayBreakRules || !screen.passes(batch);
+        }
         range.read += batch.rowsRead();
         range.skipped += batch.rowsSkipped();
         range.stored += batch.selected();
@@ -181,7 +189,7 @@ public final class StoredSplit {
         String path;
         if (kind == Part.Kind.HELD) {
             path = Layout.held(split.unit(), split.date(), split.index());
-        } else if (context.contract().sql().isPresent()) {
+        } else if (split.awaitsSql()) {
             path = Layout.typed(split.unit(), split.date(), split.index());
         } else {
             path = Layout.curated(split.unit(), split.date(), split.index());
@@ -223,7 +231,7 @@ public final class StoredSplit {
             results.add(new FileResult(of.file, ranges, of.firstRejects)
                     .plus(Optional.of(of.findings))
                     .plusFigures(of.sampler.map(FiguresSampler::figures))
-                    .summarised(of.summary.result()));
+                    .summarised(split.awaitsSql() ? Optional.empty() : of.summary.result(), of.mayBreakRules));
         }
         return results;
     }

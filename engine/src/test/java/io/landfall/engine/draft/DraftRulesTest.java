@@ -3,10 +3,12 @@ package io.landfall.engine.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.reading.Question;
+import io.landfall.engine.validation.RuleScreen;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +40,14 @@ class DraftRulesTest {
                         "NOT(ISBLANK([Amount]))",
                         "[Amount] >= 0",
                         "[Amount] = [Quantity] * [Price]");
+    }
+
+    @Test
+    void proposesOnlyRulesThatNeedNoSql() throws IOException {
+        DatasetContract proposed = draft(SALES).withRules().contract();
+
+        assertThat(proposed.evaluation().rules()).hasSize(5);
+        assertThat(RuleScreen.needsSql(proposed)).isFalse();
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class ParsedText {
     /** The context of a range of a file that is landed alone. */
     public static RangeContext range(LandedFile file, int range, DatasetContract contract) {
         UnitSplit split = new UnitSplit(
-                UnitRef.of(file.file()), LocalDate.EPOCH, range, file.ranges().size(), false);
+                UnitRef.of(file.file()), LocalDate.EPOCH, range, file.ranges().size(), false, false);
         return RangeContext.of(split, file, file.ranges().get(range), contract, true);
     }
 

@@ -59,7 +59,7 @@ public final class EvaluatedRuns implements AutoCloseable {
     }
 
     /** Stores a text from several ranges, under a new name. */
-    private TypedFile typed(DatasetContract contract, String text) throws IOException {
+    TypedFile typed(DatasetContract contract, String text) throws IOException {
         SourceFile file = Reading.file("run-" + count++, Reading.utf8(text));
         LandedFile landed =
                 file.landed(contract, new InspectContent(contract, text.length() / 3L + 1).inspect(file.original()));

@@ -11,6 +11,7 @@ import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.text.Glob;
 import io.landfall.engine.inspection.ChecksumFile;
+import io.landfall.engine.validation.RuleScreen;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -106,7 +107,7 @@ public final class FolderRules {
                 contract.senders(),
                 new Shape(contract.format(), csv.charset(), csv.trailer()),
                 space,
-                contract.sql().isPresent());
+                RuleScreen.needsSql(contract));
     }
 
     String dataset() {

@@ -133,8 +133,9 @@ public final class LandedFiles {
                     .file()
                     .file()
                     .equals(toRead.get(toRead.size() - 1).file().file());
+            boolean awaitsSql = manifest.sql().isPresent();
             UnitSplit of = new UnitSplit(
-                    manifest.unit(), manifest.date(), index, manifest.splits().size(), ofManyFiles);
+                    manifest.unit(), manifest.date(), index, manifest.splits().size(), ofManyFiles, awaitsSql);
             if (hdfs.exists(Layout.ledger(manifest.unit()))) {
                 return BatchReader.nothing(RangeContext.nothing(of, Optional.empty()));
             }

@@ -227,6 +227,7 @@ final class JudgeFiles {
     private static Optional<Failure> undated(DatasetContract contract, FileResult result) {
         return contract.series()
                 .filter(series -> series.date() == SeriesRules.DateSource.ROWS
+                        && contract.sql().isEmpty()
                         && result.summary().filter(RowSummary::lacksDates).isPresent())
                 .flatMap(series -> contract.overview().time())
                 .map(time -> new Failure(

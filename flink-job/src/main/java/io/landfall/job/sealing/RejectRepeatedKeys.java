@@ -103,7 +103,8 @@ final class RejectRepeatedKeys {
     /** Reads a split again, and writes its keys. */
     private void read(int index, int number, SeenKeys earlier, boolean storesRows) throws IOException {
         SplitDone before = splits.get(index);
-        UnitSplit split = new UnitSplit(before.unit(), before.date(), number, before.splits(), false);
+        boolean awaitsSql = manifest.sql().isPresent();
+        UnitSplit split = new UnitSplit(before.unit(), before.date(), number, before.splits(), false, awaitsSql);
         List<Manifest.FileRange> ranges = manifest.ranges(manifest.splits().get(before.split()));
         BatchPool pool = new BatchPool();
         try (earlier;

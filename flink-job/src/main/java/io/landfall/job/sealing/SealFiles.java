@@ -107,8 +107,10 @@ public final class SealFiles implements AutoCloseable {
             return Optional.empty();
         }
         Map<String, FileResult> results = results(checked.get());
-        if (contract.sql().isPresent()) {
-            Optional<Map<String, FileResult>> computed = sql.results(manifest, contract, results);
+        Map<String, FileResult> forSql = new HashMap<>(results);
+        forSql.values().removeIf(result -> manifest.sql().isEmpty() && !result.mayBreakRules());
+        if (!forSql.isEmpty()) {
+            Optional<Map<String, FileResult>> computed = sql.results(manifest, contract, forSql);
             if (computed.isEmpty()) {
                 return Optional.empty();
             }
@@ -123,9 +125,7 @@ public final class SealFiles implements AutoCloseable {
                 (id, result) -> result.summary().ifPresent(summary -> summaries.put(id, summary.validated(contract))));
         results.values().forEach(onResult);
         Claims sealed = ledger.seal(done.unit(), files.entries(manifest, results), summaries);
-        if (contract.sql().isPresent()) {
-            removeTyped(checked.get());
-        }
+        removeTyped(checked.get());
         keys.forget(done.unit());
         return Optional.of(sealed);
     }

@@ -211,7 +211,7 @@ class RejectRepeatedKeysTest {
             try (WriteBehind writes = WriteBehind.start(hdfs, () -> {})) {
                 StoreSplits store = new StoreSplits(writes, QuarantinePart.Writers.PLAIN);
                 for (int index = count - 1; index >= 0; index--) {
-                    UnitSplit split = new UnitSplit(manifest.unit(), manifest.date(), index, count, false);
+                    UnitSplit split = new UnitSplit(manifest.unit(), manifest.date(), index, count, false, false);
                     List<Manifest.FileRange> ranges = manifest.ranges().subList(index, index + 1);
                     try (SplitReader batches = new SplitReader(hdfs, new BatchPool(), split, ranges, CONTRACT)) {
                         Optional<SplitDone> done = Optional.empty();

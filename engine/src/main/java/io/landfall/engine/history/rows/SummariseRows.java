@@ -31,7 +31,7 @@ public final class SummariseRows {
 
     /** Adds the selected rows of a batch. */
     public void add(TypedBatch batch) {
-        if (batch.selected() > 0 && contract.sql().isEmpty()) {
+        if (batch.selected() > 0) {
             Block block = shape.block(batch, batch.selection(), batch.selected());
             add(block);
             if (hasEdges) {
@@ -92,14 +92,14 @@ public final class SummariseRows {
         keys = new Bounds(first, last);
     }
 
-    /** Of the batches. Empty if it is large, or if SQL will make other rows of these. */
+    /** Of the batches. Empty if it is large. */
     public Optional<RowSummary> result() {
         RowSummary summary = summary(isKeyValidated(shape.rules()));
         int sums = 0;
         for (RowSummary.Month month : summary.months()) {
             sums += 1 + month.sums().size();
         }
-        return contract.sql().isEmpty() && sums <= MAX_PASSED_SUMS ? Optional.of(summary) : Optional.empty();
+        return sums <= MAX_PASSED_SUMS ? Optional.of(summary) : Optional.empty();
     }
 
     /** Whether validation rejects the rows that repeat the key of these rules. */

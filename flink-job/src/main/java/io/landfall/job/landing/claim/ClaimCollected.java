@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.source.CollectedInput;
 import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.engine.validation.RuleScreen;
 import io.landfall.job.arrival.ArrivalNotice;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.FormUnits;
@@ -41,7 +42,7 @@ public final class ClaimCollected {
         }
         List<Claim> claims = new ArrayList<>();
         List<StageEvent> events = new ArrayList<>();
-        int maxFiles = FormUnits.maxFiles(contract.sql().isPresent());
+        int maxFiles = FormUnits.maxFiles(RuleScreen.needsSql(contract));
         for (ArrivalNotice notice : new FormUnits(any -> maxFiles).form(notices)) {
             claims.addAll(files.claim(contract.dataset(), notice.settled()));
         }

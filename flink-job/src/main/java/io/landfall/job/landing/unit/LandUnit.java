@@ -18,6 +18,7 @@ import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.manifest.Manifest.Split;
 import io.landfall.engine.manifest.SqlInputs;
+import io.landfall.engine.validation.RuleScreen;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.LedgerEvents;
 import io.landfall.job.event.WorkSignal;
@@ -256,8 +257,8 @@ public final class LandUnit {
         boolean wholeFiles =
                 !contract.fileRules().keys().isEmpty() && !Commits.of(hdfs).isInForce();
         List<Split> splits = PlanSplits.of(files, rangeBytes, contract, wholeFiles);
-        Optional<SqlInputs> sql = contract.sql().isPresent()
-                ? Optional.of(SqlInputs.now(contract.sql().get(), hdfs))
+        Optional<SqlInputs> sql = RuleScreen.needsSql(contract)
+                ? Optional.of(SqlInputs.now(contract.sql().orElseThrow(), hdfs))
                 : Optional.empty();
         return new Manifest(
                 claim.unit(),

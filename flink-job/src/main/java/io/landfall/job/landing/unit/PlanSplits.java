@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest.Split;
+import io.landfall.engine.validation.RuleScreen;
 import io.landfall.format.csv.RecordRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ final class PlanSplits {
     private final long splitBytes;
     private final DatasetContract contract;
     private final boolean wholeFiles;
+    private final boolean needsSql;
     private final List<Split> splits = new ArrayList<>();
     private int from;
     private int to;
@@ -29,6 +31,7 @@ final class PlanSplits {
         this.wholeFiles = wholeFiles;
         this.splitBytes = splitBytes;
         this.contract = contract;
+        this.needsSql = RuleScreen.needsSql(contract);
     }
 
     /**
@@ -57,7 +60,7 @@ final class PlanSplits {
             bytes += bytes(file, range);
         }
         // What is left of a large file is not mixed with others. SQL sees, replaces or refuses the parts of one file.
-        if (all > splitBytes || contract.sql().isPresent()) {
+        if (all > splitBytes || needsSql) {
             close();
         }
     }

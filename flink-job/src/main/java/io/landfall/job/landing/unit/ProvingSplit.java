@@ -139,6 +139,7 @@ final class ProvingSplit implements AutoCloseable {
         if (!isComplete
                 || !manifest.contractSha256().equals(contract.sha256())
                 || split.index() >= manifest.splits().size()
+                || split.awaitsSql() != manifest.sql().isPresent()
                 || split.ofManyFiles() != (stored.size() > 1)) {
             return false;
         }

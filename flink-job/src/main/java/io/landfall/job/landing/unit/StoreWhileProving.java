@@ -8,6 +8,7 @@ import io.landfall.engine.inspection.LayoutProof;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.manifest.Manifest;
 import io.landfall.engine.parsing.UnitSplit;
+import io.landfall.engine.validation.RuleScreen;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.StoredAtLanding;
@@ -136,7 +137,8 @@ final class StoreWhileProving implements AutoCloseable {
                     .toList();
             if (own.stream().allMatch(file -> file.ranges().size() == 1)
                     && own.stream().anyMatch(file -> proofs.of(file.file()).isPresent())) {
-                UnitSplit place = new UnitSplit(claim.unit(), claim.date(), index, plan.size(), own.size() > 1);
+                UnitSplit place = new UnitSplit(
+                        claim.unit(), claim.date(), index, plan.size(), own.size() > 1, RuleScreen.needsSql(contract));
                 ProvingSplit split = new ProvingSplit(hdfs, place, contract, proofs);
                 splits.add(split);
                 work.add(() -> {
