@@ -89,6 +89,9 @@ final class Evidence implements Clues {
     /** Finds the best reading under the roles that are fixed by now. Returns the sums that the arithmetic has found. */
     List<Sum> read() {
         List<Sum> sums = weigh();
+        if (MissingNames.excuse(body)) {
+            sums = weigh();
+        }
         List<Line> others = body.where(line -> !line.isRow()
                 && !line.isProven
                 && !isIgnored(line.index)

@@ -37,7 +37,7 @@ final class Level {
     private static final int MAX_EXAMINED = 200;
 
     /** So many lines may have one number because each is a sum of the next. */
-    private static final int MAX_NESTED_COPIES = 5;
+    private static final int MAX_NESTED_COPIES = 3;
 
     private final Figures figures;
     private final int[] lines;
@@ -249,7 +249,8 @@ final class Level {
         boolean isExact = difference <= Rounding.tolerance(whole, rows, unit, unit);
         double coarse = unit * Math.max(1, step);
         double cost = isExact ? 0 : difference <= Rounding.tolerance(whole, rows, coarse, 0) ? 0.3 : COST_OF_NEAR;
-        double evidence = Math.log10(Math.max(1, distance / Math.max(coarse, unit + 2 * difference)))
+        // Beside huge values, the last digits are lost and prove nothing.
+        double evidence = Math.log10(Math.max(1, distance / Math.max(coarse, unit + 2 * (difference + noise))))
                 + 2 * Math.log10(Math.max(1, size / largest))
                 - cost;
         return new Proof(
