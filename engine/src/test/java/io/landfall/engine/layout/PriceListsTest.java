@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,6 +57,28 @@ class PriceListsTest {
             assertThat(plain.rows()).as("seed %d", seed).hasSize(size);
             assertThat(withTotal.rows()).as("seed %d with a total", seed).isEqualTo(plain.rows());
         }
+    }
+
+    @Test
+    void recommendsNothingWhereRowsAndSubtotalsBothLackAllNames() throws IOException {
+        DatasetContract orders = Reading.contract(
+                "{name: customer, logicalType: string}, {name: amount, logicalType: number}",
+                "reading: ask",
+                "series: additions");
+        Random random = new Random(1);
+        StringBuilder text = new StringBuilder("customer,amount\n");
+        BigDecimal sum = BigDecimal.ZERO;
+        for (int row = 1; row <= 800; row++) {
+            String amount = any(random, "0.2", "0.3", "5", "100", "8216.45");
+            sum = sum.add(new BigDecimal(amount));
+            text.append((row % 19 == 0 ? "" : any(random, "Ash", "Elm", "Oak")) + "," + amount + "\n");
+            if (row % 8 == 0) {
+                text.append("," + sum + "\n");
+                sum = BigDecimal.ZERO;
+            }
+        }
+
+        assertThat(Reading.question(orders, text.toString()).recommended()).isEmpty();
     }
 
     private static String line(String pattern, String id, String cells) {

@@ -194,6 +194,9 @@ final class LineDoubts {
     private void settle(Lines topic, List<Line> lines) throws IOException {
         boolean areRows = topic == Lines.NAMES || topic == Lines.HIGHLIGHTED || topic == Lines.WHOLE;
         Question question = question(topic, lines, !areRows);
+        if (topic == Lines.SUMS && MissingNames.mayBeRows(body, lines)) {
+            question = question.withoutRecommendation();
+        }
         boolean isClear = decisions.policy().asksAboutContent()
                 && lines.stream().noneMatch(line -> line.isRow() || !isClear(line))
                 && (topic != Lines.SUMS || areGrouped);

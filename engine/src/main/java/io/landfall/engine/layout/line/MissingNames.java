@@ -63,6 +63,13 @@ final class MissingNames {
         return !usual.isEmpty();
     }
 
+    /** Whether some supposed sums have no names and no exact proof, in a table with several rows that have no names either. */
+    static boolean mayBeRows(Body body, List<Line> sums) {
+        List<Line> namelessRows = body.where(line -> line.isRow() && line.has(Sign.NO_NAME) && body.hasAmount(line));
+        return namelessRows.size() >= MIN_ROWS
+                && sums.stream().anyMatch(line -> line.has(Sign.NO_NAME) && !line.isExact);
+    }
+
     private List<Line> usualAmong(List<Line> lacking) {
         List<Line> sums = lacking.stream()
                 .filter(line -> !line.isRow() && !isNumbered(line) && !hasFiguresOfRows(line))
