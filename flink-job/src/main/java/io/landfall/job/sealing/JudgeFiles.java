@@ -18,7 +18,7 @@ import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.engine.history.rows.RowSummary;
+import io.landfall.engine.history.rows.EmptyColumn;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.LandedFile;
@@ -27,6 +27,7 @@ import io.landfall.engine.storage.FileResult;
 import io.landfall.engine.storage.Footers;
 import io.landfall.engine.storage.HeldParts;
 import io.landfall.engine.unusual.BrokenRules;
+import io.landfall.engine.validation.RuleScreen;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.event.OversizedNote;
 import io.landfall.job.landing.generation.FileHistory;
@@ -188,8 +189,10 @@ final class JudgeFiles {
                 .map(JudgeFiles::unbalanced)
                 .or(result::failure);
         if (failure.isEmpty()) {
-            failure = question.or(() -> FileLimits.problem(contract.fileRules(), entry.rows(), result.firstRejects()))
-                    .or(() -> undated(contract, result));
+            failure = question.or(() -> FileLimits.problem(contract.fileRules(), entry.rows(), result.firstRejects()));
+        }
+        if (failure.isEmpty()) {
+            failure = undated(contract, result);
         }
         if (failure.isEmpty()) { // first, since an event has only the first notes
             entry.checks(checks);
@@ -224,16 +227,29 @@ final class JudgeFiles {
         return true;
     }
 
-    private static Optional<Failure> undated(DatasetContract contract, FileResult result) {
-        return contract.series()
-                .filter(series -> series.date() == SeriesRules.DateSource.ROWS
-                        && contract.sql().isEmpty()
-                        && result.summary().filter(RowSummary::lacksDates).isPresent())
-                .flatMap(series -> contract.overview().time())
-                .map(time -> new Failure(
-                        "sealing",
-                        FileDates.REASON,
-                        Message.of("date.no-rows").with("column", contract.titleOf(time))));
+    private Optional<Failure> undated(DatasetContract contract, FileResult result) throws IOException {
+        Optional<String> time = contract.series()
+                .filter(series -> series.date() == SeriesRules.DateSource.ROWS)
+                .flatMap(series -> contract.overview().time());
+        if (time.isEmpty() || !lacksDates(contract, result, time.get())) {
+            return Optional.empty();
+        }
+        Message why = Message.of("date.no-rows").with("column", contract.titleOf(time.get()));
+        return Optional.of(new Failure("sealing", FileDates.REASON, why));
+    }
+
+    /** Rows that SQL has written have no summary, but parts of their own. */
+    private boolean lacksDates(DatasetContract contract, FileResult result, String time) throws IOException {
+        if (result.summary().isPresent()) {
+            return result.summary().get().lacksDates();
+        }
+        List<String> parts = result.ranges().stream()
+                .flatMap(range -> range.parts().stream())
+                .filter(part -> part.kind() == Part.Kind.CURATED)
+                .map(Part::path)
+                .distinct()
+                .toList();
+        return RuleScreen.needsSql(contract) && EmptyColumn.isIn(hdfs, parts, time);
     }
 
     private static Failure unbalanced(Message problem) {
