@@ -48,9 +48,12 @@ class UndatedFilesTest {
         Path datasets = Files.createDirectories(folder.resolve("datasets"));
         for (String dataset : List.of("warn", "reject", "filled", "dropped")) {
             boolean hasSql = RESULTS.containsKey(dataset);
-            Files.writeString(datasets.resolve(dataset + ".odcs.yaml"), CONTRACT.formatted(dataset, hasSql ? "warn" : dataset));
+            Files.writeString(
+                    datasets.resolve(dataset + ".odcs.yaml"), CONTRACT.formatted(dataset, hasSql ? "warn" : dataset));
             if (hasSql) {
-                Files.writeString(datasets.resolve(dataset + ".sql"), "CREATE VIEW result AS SELECT " + RESULTS.get(dataset) + " FROM input;");
+                Files.writeString(
+                        datasets.resolve(dataset + ".sql"),
+                        "CREATE VIEW result AS SELECT " + RESULTS.get(dataset) + " FROM input;");
             }
         }
         job = RunningJob.direct(folder, datasets, Duration.ofMillis(200), 1 << 20);
@@ -81,7 +84,9 @@ class UndatedFilesTest {
     }
 
     private static List<String> counting(String dataset) throws IOException {
-        return History.read(job.store(), dataset).state().counting().stream().map(Version::name).toList();
+        return History.read(job.store(), dataset).state().counting().stream()
+                .map(Version::name)
+                .toList();
     }
 
     private static LedgerEntry send(String dataset, String name, String rows) throws Exception {
