@@ -60,11 +60,11 @@
     <metrics.version>4.2.37</metrics.version>
     <jmx-exporter.version>1.0.1</jmx-exporter.version>
     <hadoop.version>3.5.0</hadoop.version>
-    <parquet.version>1.17.0</parquet.version>
-    <zstd.version>1.5.7-3</zstd.version>
-    <snappy.version>1.1.10.7</snappy.version>
+    <parquet.version>1.17.1</parquet.version>
+    <zstd.version>1.5.7-29</zstd.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <avro.version>1.12.1</avro.version>
+    <avro.version>1.12.2</avro.version>
     <json2avro.version>0.3.0</json2avro.version>
     <apicurio.version>2.6.13.Final</apicurio.version>
     <icu4j.version>78.3</icu4j.version>
@@ -78,25 +78,25 @@
     <greenmail.version>2.1.8</greenmail.version>
     <telegrambots.version>10.2.0</telegrambots.version>
     <cloudevents.version>4.0.1</cloudevents.version>
-    <jackson.version>2.21.2</jackson.version>
+    <jackson.version>2.21.10</jackson.version>
     <json-schema.version>1.5.9</json-schema.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <cassandra.version>5.0.9</cassandra.version>
     <cassandra-driver.version>4.19.4</cassandra-driver.version>
-    <httpclient.version>5.6</httpclient.version>
+    <httpclient.version>5.6.6</httpclient.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <picocli.version>4.7.7</picocli.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
     <flyway.version>13.12.0</flyway.version>
-    <postgresql.version>42.7.13</postgresql.version>
-    <fastexcel.version>0.19.0</fastexcel.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <spring-security.version>6.5.7</spring-security.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <commons-logging.version>1.3.5</commons-logging.version>
-    <jsoup.version>1.22.2</jsoup.version>
+    <jsoup.version>1.24.1</jsoup.version>
     <sods.version>1.6.8</sods.version>
     <poi.version>5.5.1</poi.version>
-    <pdfbox.version>3.0.3</pdfbox.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
     <jmh.version>1.37</jmh.version>
     <async-profiler.version>4.2</async-profiler.version>
     <jfreechart.version>1.5.6</jfreechart.version>
@@ -110,7 +110,7 @@
     <duckdb.version>2.0.0.1</duckdb.version>
     <postgres-binaries.version>18.7.0</postgres-binaries.version>
     <checker-qual.version>3.55.1</checker-qual.version>
-    <xz.version>1.12</xz.version>
+    <xz.version>1.13</xz.version>
     <jazzer.version>0.27.0</jazzer.version>
     <selenium.version>4.38.0</selenium.version>
     <axe.version>4.11.0</axe.version>
@@ -429,7 +429,28 @@
         <artifactId>parquet-column</artifactId>
         <version>${parquet.version}</version>
       </dependency>
-      <!-- The versions that Parquet brings, so that there is one of each. -->
+      <!-- Spark would bring another version of these four. -->
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-common</artifactId>
+        <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-encoding</artifactId>
+        <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-format-structures</artifactId>
+        <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-jackson</artifactId>
+        <version>${parquet.version}</version>
+      </dependency>
+      <!-- Several libraries bring these codecs, and there must be one of each. -->
       <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
