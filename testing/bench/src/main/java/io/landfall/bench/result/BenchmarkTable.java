@@ -61,9 +61,7 @@ public final class BenchmarkTable {
             }
             Spread serial = summary.further().get("serialCpuSeconds");
             if (serial != null) {
-                String share = String.format(
-                        Locale.ROOT, "%s (%.0f %%)", seconds(serial.median()), 100 * serial.times(summary.cpu()));
-                rows.add(List.of("Landfall, serial work", "", "", share, "", "", "", ""));
+                rows.add(serialRow(summary, serial));
             }
             Spread draft = summary.further().get("draftSeconds");
             if (draft != null) {
@@ -71,6 +69,15 @@ public final class BenchmarkTable {
             }
         }
         return rows;
+    }
+
+    private static List<String> serialRow(ContestantSummary ours, Spread serial) {
+        double percent = 100 * serial.times(ours.cpu());
+        String share = String.format(Locale.ROOT, "%s (%.0f %%)", seconds(serial.median()), percent);
+        String verdict = Optional.ofNullable(RatioLimit.SERIAL_PERCENT.get(ours.caseName()))
+                .map(limit -> "≤ " + limit + (percent <= limit ? " % held" : " % missed"))
+                .orElse("");
+        return List.of("Landfall, serial work", "", "", share, "", "", "", verdict);
     }
 
     private static List<String> row(ContestantSummary summary, Optional<ContestantSummary> ours) {

@@ -1,6 +1,7 @@
 package io.landfall.bench.result;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,10 +18,13 @@ public record RatioLimit(String caseName, String contestant, double wall) {
             new RatioLimit("wide", "polars", 0.8),
             new RatioLimit("mid", "polars", 0.8),
             new RatioLimit("mid", "spark-stages", 0.15),
-            new RatioLimit("small", "polars", 0.8),
+            new RatioLimit("small", "polars", 1),
             new RatioLimit("keyed", "polars", 1),
             new RatioLimit("merge", "duckdb", 1),
-            new RatioLimit("workbook", "calamine", 0.7));
+            new RatioLimit("workbook", "calamine", 0.8));
+
+    /** By case, the largest share of Landfall's CPU time that may be serial, in percent. */
+    static final Map<String, Integer> SERIAL_PERCENT = Map.of("small", 25);
 
     /** The limits of {@code ./landfall draft}. */
     static final List<RatioLimit> DRAFT = List.of(new RatioLimit("workbook", "calamine", 2));

@@ -71,7 +71,20 @@ class BenchmarkTableTest {
         assertThat(alone).hasSize(4).noneMatch(line -> line.contains("≤"));
 
         assertThat(lines.get(3)).startsWith("Landfall, draft").endsWith("2.50 × calamine, ≤ 2.00 missed");
-        assertThat(lines.get(4)).startsWith("calamine").contains("0.25").endsWith("≤ 0.70 held");
+        assertThat(lines.get(4)).startsWith("calamine").contains("0.25").endsWith("≤ 0.80 held");
+    }
+
+    @Test
+    void limitsTheSerialShareOfSmallFilesOnly() {
+        assertThat(serialLine("small", 2)).contains("2.00 (25 %)").endsWith("≤ 25 % held");
+        assertThat(serialLine("small", 4)).contains("4.00 (50 %)").endsWith("≤ 25 % missed");
+        assertThat(serialLine("big", 4)).endsWith("4.00 (50 %)");
+    }
+
+    private static String serialLine(String caseName, double serialSeconds) {
+        RunResult run = new RunResult(
+                caseName, "landfall", 1, false, 5, 8, 0, 99, 1, "d", Map.of("serialCpuSeconds", serialSeconds));
+        return BenchmarkTable.text(ContestantSummary.of(List.of(run)), caseName).get(2);
     }
 
     @Test
