@@ -57,6 +57,9 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
             + " -Dpekko.remote.watch-failure-detector.heartbeat-interval=30s"
             + " -Dpekko.remote.watch-failure-detector.unreachable-nodes-reaper-interval=30s";
 
+    /** A unit of many files outlives the young generation. With little room, every other one causes a full collection. */
+    public static final int MIN_FREE_HEAP_PERCENT = 70;
+
     private static final String LOOPBACK = "127.0.0.1";
     private static final int RETAINED_CHECKPOINTS = 3;
     private static final int YOUNG_MEGABYTES_PER_SLOT = 40;
@@ -96,13 +99,14 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
     /** Options of the TaskManager's virtual machine. */
     public List<String> taskManagerJvm() {
         // Flink starts with the largest heap, which fills with garbage before any of it is collected.
-        // This one grows only while collections take more than a twentieth of the time.
+        // This one grows with the live data, and while collections take more than a twentieth of the time.
         // When idle, only the old generation shrinks, so the young one has a fixed size.
         int youngMegabytes = Math.min(YOUNG_MEGABYTES_PER_SLOT * slots, MAX_YOUNG_MEGABYTES);
         return words(ProcessMemoryUtils.generateJvmParametersStr(taskManagerMemory())
                 .replaceFirst(
                         "-Xms\\d+",
                         "-XX:InitialHeapSize=448m -XX:MinHeapSize=160m -Xmn" + youngMegabytes + "m -XX:GCTimeRatio=19"
+                                + " -XX:MinHeapFreeRatio=" + MIN_FREE_HEAP_PERCENT
                                 + " -XX:+UseAdaptiveSizePolicyWithSystemGC" + SLOW_TIMERS));
     }
 

@@ -1,6 +1,7 @@
 package io.landfall.local.supervision;
 
 import io.landfall.contract.internal.rest.RestMarks;
+import io.landfall.local.flink.FlinkCluster;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.Program;
 import io.landfall.local.process.RunningProcess;
@@ -83,7 +84,9 @@ final class ShrinkHeaps {
     private static void shrink(ProcessSpec spec, long pid) throws IOException, InterruptedException {
         Path commands = Files.writeString(
                 spec.temporary().resolve("shrink"),
-                spec.jvm().contains("-XX:+UseParallelGC") ? COMMANDS.formatted(100, 0) : COMMANDS.formatted(70, 40));
+                spec.jvm().contains("-XX:+UseParallelGC")
+                        ? COMMANDS.formatted(100, FlinkCluster.MIN_FREE_HEAP_PERCENT)
+                        : COMMANDS.formatted(70, 40));
         Program.run(
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
