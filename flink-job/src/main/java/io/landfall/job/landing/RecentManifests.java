@@ -35,5 +35,10 @@ public final class RecentManifests {
         return manifest;
     }
 
+    /** Keeps a manifest that this process has just written. */
+    public static void written(Hdfs hdfs, String path, Manifest manifest) throws IOException {
+        hdfs.modified(path).ifPresent(modified -> KEPT.put(new Version(hdfs.root(), path, modified), manifest));
+    }
+
     private record Version(String root, String path, Instant modified) {}
 }

@@ -105,7 +105,7 @@ public final class LandedFiles {
     }
 
     /**
-     * What a pointer names; empty if the pointer was removed meanwhile. A unit whose manifest can't be read has one split:
+     * What a pointer names; empty if the pointer was removed meanwhile. A unit whose splits can't be counted has one:
      * opening it gives the reason.
      */
     Optional<QueuedUnit> queued(Pointer pointer) throws IOException {
@@ -115,8 +115,11 @@ public final class LandedFiles {
         }
         String path = "";
         try {
-            path = Json.read(json.get(), QueuePointer.class).manifest();
-            return Optional.of(new QueuedUnit(pointer.unit(), path, Manifest.countSplits(hdfs.readExisting(path))));
+            QueuePointer read = Json.read(json.get(), QueuePointer.class);
+            path = read.manifest();
+            int splits =
+                    read.splits().isPresent() ? read.splits().get() : Manifest.countSplits(hdfs.readExisting(path));
+            return Optional.of(new QueuedUnit(pointer.unit(), path, splits));
         } catch (IOException | RuntimeException e) {
             LostFile.failure(STAGE, e);
             return Optional.of(new QueuedUnit(pointer.unit(), path, 1));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.text.Sha256;
@@ -17,6 +18,7 @@ import io.landfall.engine.validation.Validation;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.RecentManifests;
 import io.landfall.job.landing.claim.ClaimFiles;
 import io.landfall.job.landing.unit.LandUnit;
 import io.landfall.job.ledger.CatchUp;
@@ -190,6 +192,13 @@ class StoredAtLandingTest {
         Hdfs hdfs = Hdfs.connect(settings.hdfs());
         LandedFiles landed = new LandedFiles(settings);
         LandedFiles.QueuedUnit unit = landed.units().get(0);
+        assertThat(RecentManifests.read(hdfs, unit.manifest()).ranges())
+                .as("the ranges that landing left in memory")
+                .isEqualTo(Manifest.read(hdfs.readExisting(unit.manifest())).ranges());
+        hdfs.write(Layout.queue(unit.unit()), Json.bytes(Map.of("manifest", unit.manifest())));
+        assertThat(landed.units())
+                .as("with the pointer that release 1.2 writes")
+                .contains(unit);
         List<String> results = new ArrayList<>();
         int storedAtLanding = 0;
         try (WriteBehind writes = WriteBehind.start(hdfs, () -> {})) {

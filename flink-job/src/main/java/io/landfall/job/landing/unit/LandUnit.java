@@ -26,6 +26,7 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.QueuePointer;
+import io.landfall.job.landing.RecentManifests;
 import io.landfall.job.landing.copy.AllInputs;
 import io.landfall.job.landing.copy.CopiedFile;
 import io.landfall.job.landing.copy.CopyFile;
@@ -286,6 +287,9 @@ public final class LandUnit {
         }
         String path = Layout.manifest(claim.unit(), claim.date());
         if (hdfs.writeNew(path, manifest.bytes())) {
+            if (claim.unit().isOfMany()) {
+                RecentManifests.written(hdfs, path, manifest);
+            }
             return Optional.empty();
         }
         Optional<Manifest> first = landedBefore(claim);
@@ -370,7 +374,9 @@ public final class LandUnit {
                     manifest.files().stream().map(manifest::entry).toList(),
                     Map.of()));
         }
-        QueuePointer pointer = new QueuePointer(Layout.manifest(manifest.unit(), manifest.date()));
+        QueuePointer pointer = new QueuePointer(
+                Layout.manifest(manifest.unit(), manifest.date()),
+                Optional.of(manifest.splits().size()));
         hdfs.write(Layout.queue(manifest.unit()), Json.bytes(pointer));
         WorkSignal.raise();
         if (hdfs.exists(Layout.ledger(manifest.unit()))) {
