@@ -184,7 +184,14 @@ public final class Message implements Serializable {
                             .isPresent()
                     && isKnown(given.values());
         }
-        return !(value instanceof Collection<?> items) || items.stream().allMatch(Message::isKnown);
+        if (value instanceof Collection<?> items) {
+            for (Object item : items) {
+                if (!isKnown(item)) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     @Override

@@ -61,10 +61,11 @@ final class MessageLimits {
 
     private static long size(Object value) {
         if (value instanceof Message message) {
-            return size(message.code())
-                    + message.values().entrySet().stream()
-                            .mapToLong(named -> named.getKey().length() + size(named.getValue()))
-                            .sum();
+            long size = size(message.code());
+            for (Map.Entry<String, Object> named : message.values().entrySet()) {
+                size += named.getKey().length() + size(named.getValue());
+            }
+            return size;
         }
         if (value instanceof List<?> items) {
             return OVERHEAD + items.stream().mapToLong(MessageLimits::size).sum();

@@ -85,6 +85,9 @@ public record Senders(List<Sender> all, List<String> columns) {
 
     /** The sender by a file's folder, or else by its name; empty if the name fits none, or several that it names apart. */
     public Optional<String> ofPath(String path) {
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
         return ofFolder(path)
                 .or(() -> {
                     List<Sender> fitting = all.stream()
@@ -103,8 +106,11 @@ public record Senders(List<Sender> all, List<String> columns) {
      * a sender's folder is another's.
      */
     public Optional<Sender> ofFolder(String path) {
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
         String[] parts = path.split("/", -1);
-        return IntStream.range(0, all.isEmpty() ? 0 : parts.length - 1)
+        return IntStream.range(0, parts.length - 1)
                 .filter(depth ->
                         depth == 0 || !PART_OF_DATE.matcher(parts[depth]).matches())
                 .mapToObj(depth -> owner(parts[depth]))

@@ -1,23 +1,34 @@
 package io.landfall.contract.text;
 
+import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import java.nio.file.FileSystems;
-import java.util.Optional;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A glob with java.nio's syntax for paths with {@code /}. It matches in linear time; java.nio's own matcher can take
  * minutes for a name of 250 characters.
  */
 public final class Glob {
-    private static final String SPECIAL = "*?[]{}\\";
+    private static final String PLAIN = "[^*?\\[\\]{}\\\\/]*";
 
-    private final Optional<String> suffix;
+    /** Globs such as {@code *.csv} and {@code **.{csv,xlsx}}, which need only the end of a path. */
+    private static final Pattern ENDINGS = Pattern.compile("\\*\\*?(" + PLAIN + ")(?:\\{(" + PLAIN + ")\\})?");
+
+    private final List<String> suffixes;
+    private final boolean crossesFolders;
     private final Pattern pattern;
 
     private Glob(String glob) {
-        String rest = glob.startsWith("*") ? glob.substring(1) : "*";
-        boolean plain = rest.chars().noneMatch(sign -> SPECIAL.indexOf(sign) >= 0 || sign == '/');
-        this.suffix = plain ? Optional.of(rest) : Optional.empty();
+        this.crossesFolders = glob.startsWith("**");
+        Matcher endings = ENDINGS.matcher(glob);
+        this.suffixes = endings.matches()
+                ? Stream.of(Objects.requireNonNullElse(endings.group(2), "").split(",", -1))
+                        .map(endings.group(1)::concat)
+                        .toList()
+                : List.of();
         this.pattern = Pattern.compile(regex(glob), Pattern.DOTALL);
     }
 
@@ -35,7 +46,12 @@ public final class Glob {
     /** Whether a whole path, relative to the dataset's folder, matches. */
     public boolean matches(String written) {
         String path = NameSpellings.composed(written);
-        return suffix.isPresent() ? path.endsWith(suffix.get()) && path.indexOf('/') < 0 : pattern.matches(path);
+        for (String suffix : suffixes) {
+            if (path.endsWith(suffix)) {
+                return crossesFolders || path.indexOf('/') < 0;
+            }
+        }
+        return suffixes.isEmpty() && pattern.matches(path);
     }
 
     private static String regex(String glob) {

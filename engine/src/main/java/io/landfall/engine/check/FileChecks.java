@@ -89,6 +89,9 @@ public final class FileChecks {
 
     /** The notes that make a file amber. If an answer has settled each total that disagrees, only missing rows still count against it. */
     public static List<Message> reasons(List<Check> checks, TableLayout layout, UnstoredRows unstored) {
+        if (checks.stream().noneMatch(check -> check.state() == State.FAILS)) {
+            return List.of();
+        }
         boolean isSettled = hasAnsweredTotals(layout)
                 && unstored.amounts().values().stream().allMatch(amount -> amount.signum() == 0);
         return new CheckList(checks.stream()

@@ -53,10 +53,6 @@ final class DateSpellings {
     private static final Pattern FULL_YEAR = Pattern.compile(YEAR);
     private static final Pattern BARE_YEAR = Pattern.compile(NO_NUMBER_SIGN + YEAR + "(?!\\d)");
 
-    /** Each form has a year of four or two digits. Names without one, such as numbered files, need no search. */
-    private static final Pattern ANY_YEAR =
-            Pattern.compile("(?:19|20)\\d\\d|\\d[-._/]\\d\\d(?!\\d)|\\d\\D{3,20}\\d\\d(?!\\d)");
-
     /** Within a group the leftmost match wins. A later group only sees what the earlier ones leave. */
     private static final List<List<Form>> FORMS = List.of(
             List.of(
@@ -95,10 +91,13 @@ final class DateSpellings {
 
     /** The dates of a text in lower case, from left to right. */
     static List<DateInText> in(String text) {
+        if (!mayHaveYear(text)) {
+            return List.of();
+        }
         StringBuilder rest = new StringBuilder(text);
         List<DateInText> found = new ArrayList<>();
         for (List<Form> group : FORMS) {
-            if (!ANY_YEAR.matcher(rest).find()) {
+            if (!mayHaveYear(rest.toString())) {
                 break;
             }
             for (Optional<DateInText> next = leftmost(group, rest); next.isPresent(); next = leftmost(group, rest)) {
@@ -117,6 +116,30 @@ final class DateSpellings {
         }
         found.sort(Comparator.comparingInt(DateInText::start));
         return found;
+    }
+
+    /**
+     * In each form, a full year begins a number or ends one of eight digits, or a short year follows another number. Names without
+     * either, such as most numbered files, need no search.
+     */
+    private static boolean mayHaveYear(String text) {
+        boolean followsNumber = false;
+        int digits = 0;
+        for (int end = 0; end <= text.length(); end++) {
+            if (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
+                digits++;
+                if ((digits == 4 || digits == 8)
+                        && (text.startsWith("19", end - 3) || text.startsWith("20", end - 3))) {
+                    return true;
+                }
+            } else if (digits == 2 && followsNumber) {
+                return true;
+            } else {
+                followsNumber |= digits > 0;
+                digits = 0;
+            }
+        }
+        return false;
     }
 
     /** A text in any case, with a space for each date, month and year. */

@@ -38,6 +38,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The short way for a file that is written as declared: its rows pass the fast parsers once, and no layout is searched
@@ -49,6 +50,21 @@ final class DeclaredFit {
 
     /** Compiling the rules costs more than checking a small file. */
     private static final Queue<DeclaredFit> IDLE = new ArrayBlockingQueue<>(8);
+
+    /** The small files of a unit mostly begin alike. They share one layout, which saves its making and its memory. */
+    private static volatile @Nullable KnownText lastText;
+
+    /** All that the layout of a declared text depends on. */
+    private record TextStart(
+            DatasetContract contract,
+            String charset,
+            List<String> header,
+            int entry,
+            long firstLine,
+            LeftOut blankLines,
+            List<Message> notes) {}
+
+    private record KnownText(TextStart start, Optional<Inspection> laidOut) {}
 
     private final DatasetContract contract;
     private final String charset;
@@ -75,35 +91,14 @@ final class DeclaredFit {
             Surroundings around,
             Predicate<LayoutProof> postponed)
             throws IOException {
-        Optional<Table> table = declared.entries().size() > 1
-                        || !contract.reading().open().stream().allMatch(OpenTypes::isTopic)
-                        || !contract.reading().fromTitle().isEmpty()
-                        || contract.overview().summaries().form().isPresent()
-                        || TimeScale.isUnstated(contract)
-                ? Optional.empty()
-                : contract.format() == FileFormat.CSV
-                        ? text(contract, content, declared)
-                        : records(contract, content, declared);
-        if (table.isEmpty()) {
+        Optional<Inspection> found =
+                contract.format() == FileFormat.CSV && declared.entries().size() == 1
+                        ? likeLastText(contract, content, declared)
+                        : laidOut(contract, content, declared);
+        if (found.isEmpty()) {
             return Optional.empty();
         }
-        Inspection laidOut = new Inspection(
-                declared.charset(),
-                declared.header(),
-                declared.entries(),
-                declared.ranges(),
-                notes(contract, declared),
-                List.of(),
-                Optional.of(new TableLayout(
-                        contract.format(),
-                        declared.charset(),
-                        List.of(table.get()),
-                        Map.of(),
-                        "",
-                        contract.format() == FileFormat.CSV
-                                ? FileChecks.ofDeclaredText(contract)
-                                : FileChecks.ofRecords(contract))),
-                Map.of());
+        Inspection laidOut = found.get();
         LandedFile file = Previews.anonymous(original, laidOut);
         LayoutProof proof = new LayoutProof(contract, file, new PathOrder(contract, around.named()));
         // Other ranges give other batches, and some doubts depend on the last one.
@@ -125,6 +120,66 @@ final class DeclaredFit {
                 IDLE.offer(fit);
             }
         }
+    }
+
+    private static Optional<Inspection> likeLastText(
+            DatasetContract contract, DeclaredContent content, Inspection declared) {
+        TextStart start = new TextStart(
+                contract,
+                declared.charset(),
+                declared.header(),
+                declared.entries().get(0).number(),
+                declared.ranges().get(0).firstLine(),
+                content.blankLines(),
+                declared.notes());
+        KnownText known = lastText;
+        if (known == null || !known.start().equals(start)) {
+            known = new KnownText(start, laidOut(contract, content, declared));
+            lastText = known;
+        }
+        return known.laidOut()
+                .map(like -> new Inspection(
+                        like.charset(),
+                        like.header(),
+                        declared.entries(),
+                        declared.ranges(),
+                        like.notes(),
+                        List.of(),
+                        like.layout(),
+                        Map.of()));
+    }
+
+    private static Optional<Inspection> laidOut(
+            DatasetContract contract, DeclaredContent content, Inspection declared) {
+        Optional<Table> table = declared.entries().size() > 1
+                        || !contract.reading().open().stream().allMatch(OpenTypes::isTopic)
+                        || !contract.reading().fromTitle().isEmpty()
+                        || contract.overview().summaries().form().isPresent()
+                        || TimeScale.isUnstated(contract)
+                ? Optional.empty()
+                : contract.format() == FileFormat.CSV
+                        ? text(contract, content, declared)
+                        : records(contract, content, declared);
+        if (table.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Inspection(
+                declared.charset(),
+                declared.header(),
+                declared.entries(),
+                declared.ranges(),
+                notes(contract, declared),
+                List.of(),
+                Optional.of(new TableLayout(
+                        contract.format(),
+                        declared.charset(),
+                        List.of(table.get()),
+                        Map.of(),
+                        "",
+                        contract.format() == FileFormat.CSV
+                                ? FileChecks.ofDeclaredText(contract)
+                                : FileChecks.ofRecords(contract))),
+                Map.of()));
     }
 
     /** With the note on absent columns that the search would give. */

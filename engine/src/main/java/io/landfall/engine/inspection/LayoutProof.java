@@ -57,7 +57,7 @@ public final class LayoutProof {
      */
     public boolean accepts(RowScreen screen, SliceBatch batch, TypedBatch typed) {
         if (valid.isEmpty()) {
-            valid = Optional.of(new ValidRows(typed));
+            valid = Optional.of(new ValidRows(typed, rows));
             screen.begin(rows);
         }
         return (isCharsetProven || batch.isAscii())

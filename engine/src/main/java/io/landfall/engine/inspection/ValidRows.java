@@ -27,9 +27,11 @@ final class ValidRows {
     private final List<Column> columns;
     private final List<CellKind> kinds;
     private final Figures figures;
+    private final long rows;
 
-    /** Starts with the first batch of a file. */
-    ValidRows(TypedBatch first) {
+    /** Starts with the first batch of a file that has so many rows. */
+    ValidRows(TypedBatch first, long rows) {
+        this.rows = rows;
         boolean[] present = first.context().present();
         this.columns = first.context().contract().columns();
         this.kinds = IntStream.range(0, columns.size())
@@ -91,7 +93,7 @@ final class ValidRows {
                     ? Math.pow(10, decimal.scale())
                     : 1;
         }
-        figures.reserve(Math.min(batch.selected(), figures.limit() - figures.size()));
+        figures.reserve((int) Math.min(rows, figures.limit()) - figures.size());
         for (int n = 0; n < batch.selected(); n++) {
             int row = batch.selectedRow(n);
             for (int column = 0; column < cells.length; column++) {

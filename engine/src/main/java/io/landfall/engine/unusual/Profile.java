@@ -37,15 +37,19 @@ public record Profile(
         Figures figures,
         Optional<LocalDate> stated,
         Optional<LocalDate> day) {
-    /** The earliest first. */
-    public static final Comparator<Profile> BY_ARRIVAL = Comparator.comparing(Profile::arrived)
-            .thenComparing(Profile::modified)
-            .thenComparing(profile -> profile.file().name())
-            .thenComparingInt(profile -> profile.file().generation());
+    /** The earliest first. Each file is compared a hundred times, which is slow with a chain of comparators. */
+    public static final Comparator<Profile> BY_ARRIVAL = (one, other) -> {
+        int order = one.arrived.compareTo(other.arrived);
+        order = order != 0 ? order : one.modified.compareTo(other.modified);
+        order = order != 0 ? order : one.file.name().compareTo(other.file.name());
+        return order != 0 ? order : Integer.compare(one.file.generation(), other.file.generation());
+    };
 
     /** The earliest first. */
-    public static final Comparator<Profile> BY_DATE =
-            Comparator.comparingLong(Profile::epochDay).thenComparing(BY_ARRIVAL);
+    public static final Comparator<Profile> BY_DATE = (one, other) -> {
+        int order = one.date().compareTo(other.date());
+        return order != 0 ? order : BY_ARRIVAL.compare(one, other);
+    };
 
     private static final ColumnFigures ABSENT = new ColumnFigures(0, 0, 0, 1, 0, Map.of());
 
@@ -117,7 +121,11 @@ public record Profile(
 
     /** Its date, in days since 1970. */
     public long epochDay() {
-        return (day.isPresent() ? day.get() : LocalDate.ofInstant(modified, ZoneOffset.UTC)).toEpochDay();
+        return date().toEpochDay();
+    }
+
+    private LocalDate date() {
+        return day.isPresent() ? day.get() : LocalDate.ofInstant(modified, ZoneOffset.UTC);
     }
 
     /** Whether both its contract and its header had a column. */

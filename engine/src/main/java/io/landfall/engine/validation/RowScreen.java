@@ -226,6 +226,9 @@ public final class RowScreen {
         CutValue end = new CutValue();
         char delimiter = batch.context().dialect().delimiter();
         for (int row = Math.max(0, batch.rows() - LAST_ROWS); row < batch.rows(); row++) {
+            if (!end.mayBecomeShort()) {
+                return false;
+            }
             String record = new String(batch.data(), batch.recordStart(row), batch.recordLength(row), charset);
             end.add(record.substring(record.lastIndexOf(delimiter) + 1).strip());
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Table;
 import io.landfall.engine.layout.decision.Surroundings;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.container.Container;
@@ -11,6 +12,7 @@ import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.ContentLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Which files need no search for their layout. */
@@ -84,17 +86,48 @@ class DeclaredFitTest {
         assertThat(fits(trips, text.replace("ROW", "2026-05-05,,,,"))).isFalse();
     }
 
+    @Test
+    void aTextHasItsOwnFieldsLinesAndRowsWhateverCameBefore() throws IOException {
+        Inspection first = fitted(KILN, "batch,heat\nred,310\nblue,450\n").orElseThrow();
+        Inspection longer =
+                fitted(KILN, "batch,heat\nred,310\nblue,450\ngrey,520\n").orElseThrow();
+        Inspection swapped = fitted(KILN, "heat,batch\n310,red\n450,blue\n").orElseThrow();
+        Inspection withGap = fitted(KILN, "heat,batch\n310,red\n\n450,blue\n").orElseThrow();
+
+        assertThat(first.ranges().get(0).rows()).isEqualTo(2);
+        assertThat(longer.ranges().get(0).rows()).isEqualTo(3);
+        assertThat(table(longer).fields().columnOfField()).containsExactly(0, 1);
+        assertThat(table(swapped).fields().columnOfField()).containsExactly(1, 0);
+        assertThat(table(swapped).lines().leftOut()).isEmpty();
+        assertThat(table(withGap).lines().leftOut()).hasSize(1);
+    }
+
+    @Test
+    void aShortLastNumberRaisesADoubtOnlyIfAllOthersHaveDecimals() throws IOException {
+        assertThat(fits("batch,heat\nred,310.25\nblue,450.75\ntan,380.15\ngrey,52"))
+                .isFalse();
+        assertThat(fits("batch,heat\nred,310\nblue,450.75\ntan,380.15\ngrey,52"))
+                .isTrue();
+    }
+
+    private static Table table(Inspection inspection) {
+        return inspection.layout().orElseThrow().tables().get(0);
+    }
+
     private static boolean fits(String text) throws IOException {
         return fits(KILN, text);
     }
 
     private static boolean fits(DatasetContract contract, String text) throws IOException {
+        return fitted(contract, text).isPresent();
+    }
+
+    private static Optional<Inspection> fitted(DatasetContract contract, String text) throws IOException {
         BytesOriginal original = new BytesOriginal(text.getBytes(StandardCharsets.UTF_8));
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
             DeclaredContent content = new DeclaredContent(contract, Long.MAX_VALUE);
             Inspection declared = content.inspect(container, new ZipContent(contract).data(container));
-            return DeclaredFit.check(contract, original, content, declared, Surroundings.NONE, proof -> false)
-                    .isPresent();
+            return DeclaredFit.check(contract, original, content, declared, Surroundings.NONE, proof -> false);
         }
     }
 }

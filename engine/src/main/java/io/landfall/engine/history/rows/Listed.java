@@ -7,11 +7,13 @@ import java.util.function.Function;
 
 /** A version with one generation of its rows. While it is corrected or processed again, it is listed with both. */
 final class Listed {
-    static final Comparator<Version> LATEST_FIRST = Comparator.comparing(
-                    (Version version) -> version.stored().sealedAt())
-            .thenComparing(Version::id)
-            .thenComparing(version -> version.stored().file().key())
-            .reversed();
+    static final Comparator<Version> LATEST_FIRST = (one, other) -> {
+        int order = other.stored().sealedAt().compareTo(one.stored().sealedAt());
+        order = order != 0 ? order : other.id().compareTo(one.id());
+        return order != 0
+                ? order
+                : other.stored().file().key().compareTo(one.stored().file().key());
+    };
 
     final Version version;
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,8 +138,9 @@ final class Search {
     private List<Shared> amongLatest(Version version, By by, Function<String, Optional<Version>> among, int limit)
             throws IOException {
         List<Shared> found = new ArrayList<>();
-        for (Listed listed : latestFirst.values().stream().limit(MAX_TRIED).toList()) {
-            Optional<Version> other = listed.among(among);
+        Iterator<Listed> latest = latestFirst.values().iterator();
+        for (int tried = 0; tried < MAX_TRIED && latest.hasNext(); tried++) {
+            Optional<Version> other = latest.next().among(among);
             if (other.isPresent()
                     && (!candidates(by).mayShare(version, other.get())
                             || !found.addAll(sharing(version, List.of(other.get()), by))

@@ -21,6 +21,11 @@ public final class CutValue {
         last = start > 0 && ".,".indexOf(text.charAt(start - 1)) >= 0 ? text.length() - start : 0;
     }
 
+    /** Whether the last row may turn out to be {@linkplain #isShort short}, after further rows. */
+    public boolean mayBecomeShort() {
+        return rows == 0 || last > 0;
+    }
+
     /** Whether the last row alone has fewer decimals. */
     public boolean isShort() {
         return rows > 2 && last < usual;

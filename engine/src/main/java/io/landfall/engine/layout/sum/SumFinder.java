@@ -2,6 +2,7 @@ package io.landfall.engine.layout.sum;
 
 import io.landfall.engine.layout.sum.Matches.Match;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -62,9 +63,7 @@ public final class SumFinder {
     private SumFinder(Figures figures, Clues clues) {
         this.figures = figures;
         this.clues = clues;
-        this.all = IntStream.range(0, figures.size())
-                .filter(line -> figures.hasAmount(line) && !clues.isIgnored(line))
-                .toArray();
+        this.all = linesWithAmounts(figures, clues);
         this.open = all;
         boolean hasFound = all.length > 1;
         while (hasFound && depth++ < MAX_LEVELS) {
@@ -93,13 +92,25 @@ public final class SumFinder {
         return likely;
     }
 
+    private static int[] linesWithAmounts(Figures figures, Clues clues) {
+        int[] lines = new int[figures.size()];
+        int count = 0;
+        for (int line = 0; line < lines.length; line++) {
+            if (figures.hasAmount(line) && !clues.isIgnored(line)) {
+                lines[count++] = line;
+            }
+        }
+        return count == lines.length ? lines : Arrays.copyOf(lines, count);
+    }
+
     private static boolean isLikely(Sum sum, Clues clues) {
         double hint = clues.hint(sum.line());
         return hint >= Clues.HINTED || Clues.PRIOR + hint + sum.evidence() > 0;
     }
 
     private static boolean hasHints(Figures figures, Clues clues) {
-        return IntStream.range(0, figures.size()).anyMatch(line -> clues.hint(line) >= Clues.HINTED);
+        return !clues.equals(Clues.NONE)
+                && IntStream.range(0, figures.size()).anyMatch(line -> clues.hint(line) >= Clues.HINTED);
     }
 
     private record Without(Clues clues, BitSet rows) implements Clues {
@@ -146,7 +157,7 @@ public final class SumFinder {
         }
         // A wrong subtotal or a mean must not hide the total behind it.
         IntPredicate isClaim = line -> !sums.containsKey(line) && Clues.PRIOR + clues.hint(line) > 0;
-        if (IntStream.of(open).anyMatch(isClaim)) {
+        if (hasHints(figures, clues) && IntStream.of(open).anyMatch(isClaim)) {
             Level without = new Level(figures, open, isClaim, ofParts);
             if (take(without, matches(without, new BitSet()).best(leadOfHeads > 0, match -> true), isClaim)) {
                 return true;
