@@ -84,7 +84,8 @@ public final class StoredTables {
                         batch.rowsRead(), batch.selected(), batch.rejected().size(), batch.rowsSkipped()));
             }
             counts.put(file.getKey(), rows);
-            summaries.put(file.getKey(), summary.result());
+            summaries.put(
+                    file.getKey(), summary.result().filter(any -> contract.sql().isEmpty()));
         }
         String path = Layout.curated(unit, LocalDate.EPOCH, 0);
         byte[] bytes = part.finish();
