@@ -26,7 +26,7 @@ public final class Glob {
         Matcher endings = ENDINGS.matcher(glob);
         this.suffixes = endings.matches()
                 ? Stream.of(Objects.requireNonNullElse(endings.group(2), "").split(",", -1))
-                        .map(endings.group(1)::concat)
+                        .map(ending -> endings.group(1) + ending)
                         .toList()
                 : List.of();
         this.pattern = Pattern.compile(regex(glob), Pattern.DOTALL);
