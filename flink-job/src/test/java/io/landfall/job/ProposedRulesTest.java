@@ -3,6 +3,7 @@ package io.landfall.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractSql;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
@@ -138,6 +139,7 @@ class ProposedRulesTest {
                         .toList(),
                 Optional.of(SqlInputs.now(new ContractSql("", List.of()), hdfs)));
         hdfs.write(path, planned.bytes());
+        hdfs.write(Layout.queue(landed.unit()), Json.bytes(Map.of("manifest", path)));
     }
 
     private static Stored read(RunningJob job, LedgerEntry entry) throws Exception {
