@@ -19,16 +19,21 @@ final class RegexParser {
             if (text.isEmpty() || Pattern.compile(text.get()).programSize() <= LARGEST) {
                 return text;
             }
-            problems.value(
-                    place,
-                    MessageExcerpt.quoted(text.get()) + " repeats repetitions too often; use * or + in place of {…}");
+            problems.value(place, tooLarge(text.get()));
         } catch (PatternSyntaxException e) {
             problems.value(place, problem(text.orElse(""), e));
         }
         return Optional.empty();
     }
 
+    private static String tooLarge(String text) {
+        return MessageExcerpt.quoted(text) + " repeats repetitions too often; use * or + in place of {…}";
+    }
+
     private static String problem(String text, PatternSyntaxException e) {
+        if (e.getDescription().equals("expression too large")) { // RE2's own limit, which is above ours
+            return tooLarge(text);
+        }
         String reason = e.getDescription()
                 + (text.equals(e.getPattern()) ? "" : " " + MessageExcerpt.quoted(String.valueOf(e.getPattern())));
         try {
