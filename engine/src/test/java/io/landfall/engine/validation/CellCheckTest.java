@@ -54,7 +54,10 @@ class CellCheckTest {
                 List.of(ColumnValidator.slow(column, new FieldUnquoter(contract.csv()))),
                 StandardCharsets.UTF_8);
         for (String language : List.of("en", "ru")) {
-            String example = check.problem(0, "soon").orElseThrow().in(language).replaceFirst(".* (such as|вида) ", "");
+            String example = check.problem(0, "soon")
+                    .orElseThrow()
+                    .in(language)
+                    .replaceFirst(".* (such as|вида|по образцу) ", "");
             assertThat(check.problem(0, example)).isEmpty();
         }
     }

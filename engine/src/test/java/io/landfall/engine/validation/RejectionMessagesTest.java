@@ -67,6 +67,6 @@ class RejectionMessagesTest {
                 format.matches(".*(HH|epoch).*") ? new ColumnType.Timestamp(format, "") : new ColumnType.Date(format);
         Message reason = new RejectionMessages(CsvDialect.DEFAULT).of(column(type), "type", value);
         assertThat(reason.english()).endsWith("such as " + english);
-        assertThat(reason.in("ru")).endsWith("вида " + russian);
+        assertThat(reason.in("ru")).endsWith((type instanceof ColumnType.Date ? "по образцу " : "вида ") + russian);
     }
 }

@@ -129,7 +129,7 @@ class WorkerPoolTest {
         assertThat(System.getenv()).containsKey("PATH");
         try (WorkerPool pool = pool(1, LONG)) {
             assertThat(ask(pool, "variables").split(" ", -1))
-                    .isSubsetOf("LC_ALL", "MALLOC_ARENA_MAX", "PWD", "SHLVL", "_", "LD_LIBRARY_PATH");
+                    .isSubsetOf("LC_ALL", "MALLOC_ARENA_MAX", "TEMP", "PWD", "SHLVL", "_", "LD_LIBRARY_PATH");
         }
     }
 
