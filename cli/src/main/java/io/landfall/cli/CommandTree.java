@@ -4,6 +4,7 @@ import io.landfall.cli.Word.Needs;
 import io.landfall.cli.combine.CombineCommand;
 import io.landfall.cli.context.CommandContext;
 import io.landfall.cli.context.LocalContext;
+import io.landfall.cli.context.RootLine;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.contracts.AcceptCommand;
 import io.landfall.cli.contracts.ApplyCommand;
@@ -104,7 +105,7 @@ public final class CommandTree {
         for (String word : words) {
             verbs.add(verb(word).setCommandName(word));
         }
-        return VerbLine.root(context.terminal(), verbs);
+        return RootLine.of(context.terminal(), verbs);
     }
 
     private CommandLine verb(String typed) throws IOException {

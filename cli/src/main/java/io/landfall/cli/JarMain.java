@@ -1,6 +1,7 @@
 package io.landfall.cli;
 
 import io.landfall.cli.combine.CombineCommand;
+import io.landfall.cli.context.RootLine;
 import io.landfall.cli.context.SystemConsole;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
@@ -69,7 +70,7 @@ public final class JarMain {
     }
 
     private static int execute(Object command, Terminal terminal, String... words) {
-        return VerbLine.root(terminal, List.of(VerbLine.literal(command))).execute(words);
+        return RootLine.of(terminal, List.of(VerbLine.literal(command))).execute(words);
     }
 
     private static int print(Terminal terminal, String text) {

@@ -1,5 +1,6 @@
 package io.landfall.job.contracts;
 
+import io.landfall.cli.context.RootLine;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.contracts.CheckCommand;
@@ -31,6 +32,6 @@ public final class ContractTools {
                 new TryCommand(context),
                 new RejectsCommand(context));
         Terminal terminal = new Terminal(context.out(), context.err(), false, false);
-        return VerbLine.root(terminal, verbs.map(VerbLine::literal).toList()).execute(arguments);
+        return RootLine.of(terminal, verbs.map(VerbLine::literal).toList()).execute(arguments);
     }
 }
