@@ -5,7 +5,8 @@ jobmanager.memory.process.size: 1024m
 rest.address: jobmanager
 rest.bind-address: 0.0.0.0
 web.submit.enable: true
-# Answers about a job are as old as this: a redeploy waits for them twice.
+# Answers about a job and its checkpoints are as old as this, and a redeploy waits for them.
+rest.cache.execution-graph.timeout: 100 ms
 web.refresh-interval: 500 ms
 web.access-control-allow-origin: http://jobmanager:8081
 blob.server.port: 6124

@@ -67,9 +67,7 @@ final class DeploymentSteps {
         return switch (deployment.step()) {
             case REQUESTED -> Optional.of(check(deployment));
             case CHECKED ->
-                deployment.verb() == DeploymentVerb.SAVEPOINT
-                        ? write(deployment)
-                        : Optional.of(to(deployment, DeploymentStep.STOPPING, Message.of("deploy.stopping")));
+                deployment.verb() == DeploymentVerb.SAVEPOINT ? write(deployment) : Optional.of(preload(deployment));
             case STOPPING -> stop(deployment);
             case STOPPED -> {
                 acceptance.prepare();
@@ -97,6 +95,12 @@ final class DeploymentSteps {
         return problem.isPresent()
                 ? to(deployment, DeploymentStep.REFUSED, problem.get())
                 : to(deployment.withJob(id), DeploymentStep.CHECKED, Message.of("deploy.checked"));
+    }
+
+    /** Uploads the release while the job still works. If the JobManager loses it, the start uploads it again. */
+    private Deployment preload(Deployment deployment) throws IOException, InterruptedException {
+        flink.preload(releases.fetch(deployment.wanted().release()).jar());
+        return to(deployment, DeploymentStep.STOPPING, Message.of("deploy.stopping"));
     }
 
     /** A savepoint of a job that goes on. */
@@ -160,6 +164,7 @@ final class DeploymentSteps {
             problem = String.valueOf(e.getMessage());
         }
         if (!problem.isEmpty() && flink.find(running).filter(JobControl::allRun).isPresent()) {
+            flink.discard(releases.fetch(deployment.wanted().release()).jar());
             return Optional.of(to(
                     deployment,
                     DeploymentStep.REFUSED,

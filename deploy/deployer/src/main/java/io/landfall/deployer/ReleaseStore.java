@@ -21,6 +21,7 @@ public final class ReleaseStore {
 
     private final WebHdfs hdfs;
     private final Path copies;
+    private final Map<String, Release> fetched = new HashMap<>();
     private final Map<String, Boolean> keepsHistory = new HashMap<>();
 
     /**
@@ -80,7 +81,7 @@ public final class ReleaseStore {
         return fitting.get(0);
     }
 
-    /** A kept release, with its jar on this machine. */
+    /** A kept release, with its jar on this machine. Each copy is hashed once. */
     Release fetch(String id) throws IOException, InterruptedException {
         Path jar = copies.resolve(id + ".jar");
         if (!Files.exists(jar)) {
@@ -88,9 +89,15 @@ public final class ReleaseStore {
             Path part = copies.resolve("." + id + "-" + UUID.randomUUID() + ".part");
             hdfs.download(path(id), part);
             Files.move(part, jar);
+            fetched.remove(id);
         }
         try {
-            return Release.of(jar);
+            Release release = fetched.get(id);
+            if (release == null) {
+                release = Release.of(jar);
+                fetched.put(id, release);
+            }
+            return release;
         } catch (RefusedException e) {
             throw new IOException(e.getMessage(), e);
         }

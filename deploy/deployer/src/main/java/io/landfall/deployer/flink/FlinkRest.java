@@ -189,7 +189,7 @@ public final class FlinkRest {
             request.put("allowNonRestoredState", start.mayLoseState());
             request.put("claimMode", start.claim() ? "CLAIM" : "NO_CLAIM");
         });
-        return call(start.jar(), "run", request).path("jobid").asText();
+        return call(preload(start.jar()), "run", request).path("jobid").asText();
     }
 
     /**
@@ -199,17 +199,43 @@ public final class FlinkRest {
      */
     public void plan(Path jar, List<String> arguments) throws IOException, InterruptedException {
         Map<String, Object> request = Map.of("entryClass", MAIN_CLASS, "programArgsList", arguments);
-        call(jar, "plan", request);
+        call(upload(jar), "plan", request);
     }
 
     /** Deletes the jar after use, since anyone who can reach the JobManager could run it. */
-    private JsonNode call(Path jar, String verb, Map<String, ?> request) throws IOException, InterruptedException {
-        String id = upload(jar);
+    private JsonNode call(String id, String verb, Map<String, ?> request) throws IOException, InterruptedException {
         try {
             return checked(http.send(postJson("/jars/" + id + "/" + verb, request), SUBMISSION));
         } finally {
-            checked(http.send(HttpRequest.newBuilder(address("/jars/" + id)).DELETE()));
+            delete(id);
         }
+    }
+
+    /** Uploads a jar for the next {@link #run}, unless the JobManager has one of this name. Returns its id there. */
+    public String preload(Path jar) throws IOException, InterruptedException {
+        List<String> ids = uploads(jar);
+        return ids.isEmpty() ? upload(jar) : ids.get(0);
+    }
+
+    /** Deletes a jar that was preloaded and will not run. */
+    public void discard(Path jar) throws IOException, InterruptedException {
+        for (String id : uploads(jar)) {
+            delete(id);
+        }
+    }
+
+    private List<String> uploads(Path jar) throws IOException, InterruptedException {
+        List<String> ids = new ArrayList<>();
+        for (JsonNode file : http.getJson(address("/jars")).path("files")) {
+            if (file.path("name").asText().equals(String.valueOf(jar.getFileName()))) {
+                ids.add(file.path("id").asText());
+            }
+        }
+        return ids;
+    }
+
+    private void delete(String jarId) throws IOException, InterruptedException {
+        checked(http.send(HttpRequest.newBuilder(address("/jars/" + jarId)).DELETE()));
     }
 
     /** Uploads a job jar. Returns the id that the JobManager gave it. */

@@ -53,11 +53,42 @@ class FlinkRestTest {
         }
         assertThat(asked)
                 .containsExactly(
+                        "GET /jars",
                         "POST /jars/upload",
                         "POST /jars/f0_job.jar/run",
                         "DELETE /jars/f0_job.jar",
                         "POST /jars/upload",
                         "POST /jars/f0_job.jar/plan",
+                        "DELETE /jars/f0_job.jar");
+    }
+
+    @Test
+    void runsOrDiscardsOnlyTheJarThatWasPreloadedUnderItsName() throws Exception {
+        Path jar = folder.resolve("job.jar");
+        List<String> asked = new ArrayList<>();
+        HttpServer jobManager = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        jobManager.createContext("/", exchange -> {
+            asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+            answer(exchange, 200, """
+                    {"files": [{"id": "e0_old.jar", "name": "old.jar"}, {"id": "f0_job.jar", "name": "job.jar"}]}""");
+        });
+        jobManager.start();
+        try {
+            FlinkRest flink = new FlinkRest(
+                    new JsonHttpClient(),
+                    URI.create("http://127.0.0.1:" + jobManager.getAddress().getPort()));
+            flink.run(new FlinkRest.Start(jar, List.of(), Optional.empty(), Optional.empty(), false, false));
+            flink.discard(jar);
+        } finally {
+            jobManager.stop(0);
+        }
+
+        assertThat(asked)
+                .containsExactly(
+                        "GET /jars",
+                        "POST /jars/f0_job.jar/run",
+                        "DELETE /jars/f0_job.jar",
+                        "GET /jars",
                         "DELETE /jars/f0_job.jar");
     }
 

@@ -173,7 +173,8 @@ public record FlinkCluster(URI hdfs, int slots, Ports ports) {
 
     private void job(Configuration configuration) {
         configuration.set(WebOptions.SUBMIT_ENABLE, true);
-        // Answers about a job are as old as this: a redeploy waits for them twice.
+        // Answers about a job and its checkpoints are as old as this, and a redeploy waits for them.
+        configuration.set(RestOptions.CACHE_EXECUTION_GRAPH_TIMEOUT, Duration.ofMillis(100));
         configuration.set(WebOptions.REFRESH_INTERVAL, Duration.ofMillis(500));
         configuration.set(CheckpointingOptions.CHECKPOINTS_DIRECTORY, hdfs + "/" + JobControl.CHECKPOINTS);
         configuration.set(CheckpointingOptions.SAVEPOINT_DIRECTORY, hdfs + "/" + JobControl.SAVEPOINTS);
