@@ -74,7 +74,7 @@ public final class LandfallJob {
 
     /** A new installation begins with the contracts of a folder; later ones come with {@code ./landfall apply}. */
     private static void applyFirst(Path datasets, Hdfs hdfs) throws IOException {
-        if (new ContractStore(hdfs).current().isEmpty()) {
+        if (new ContractStore(hdfs).isEmpty()) {
             new ApplyContracts(hdfs, Clock.systemUTC()).apply(ContractReader.documents(datasets), "the first start");
         }
     }

@@ -37,12 +37,22 @@ public final class ContractStore {
 
     /** The set that is in force, if contracts were ever applied. */
     public Optional<ContractSet> current() throws IOException {
+        int newest = newest();
+        return newest == 0 ? Optional.empty() : Optional.of(set(newest));
+    }
+
+    /** Whether contracts were never applied. It loads no JSON library, which would prolong the pause of a redeploy. */
+    public boolean isEmpty() throws IOException {
+        return newest() == 0;
+    }
+
+    private int newest() throws IOException {
         int newest = 0;
         for (String name : files.names(Layout.CONTRACT_SETS)) {
             Matcher set = SET.matcher(name);
             newest = set.matches() ? Math.max(newest, Integer.parseInt(set.group(1))) : newest;
         }
-        return newest == 0 ? Optional.empty() : Optional.of(set(newest));
+        return newest;
     }
 
     /** The set that is in force, if it is newer than one that is known. Costs one look if it is not. */

@@ -23,7 +23,16 @@ import org.apache.hadoop.util.functional.CallableRaisingIOE;
 
 /** A root that Hadoop's client reaches. Hadoop's types, also its exceptions, stay in here, so that all else runs without them. */
 record HadoopStore(String root, FileSystem files, FileContext renaming) implements Store {
+    /** Shared, since each instance parses Hadoop's XML files, and every operator connects when a job starts. */
+    private static final Configuration CONFIGURATION = configuration();
+
     static Store connect(String root) throws IOException {
+        URI uri = URI.create(root);
+        return new HadoopStore(
+                root, FileSystem.get(uri, CONFIGURATION), FileContext.getFileContext(uri, CONFIGURATION));
+    }
+
+    private static Configuration configuration() {
         Configuration configuration = new Configuration();
         configuration.setClassLoader(FileSystem.class.getClassLoader());
         // A file is complete when the NameNode has heard of its last block, a few milliseconds after the DataNode took
@@ -35,9 +44,7 @@ record HadoopStore(String root, FileSystem files, FileContext renaming) implemen
         configuration.setInt("dfs.client-write-packet-size", 512 << 10);
         configuration.setInt("dfs.client.write.max-packets-in-flight", 10);
         configuration.setInt("dfs.bytes-per-checksum", 4 << 10);
-        URI uri = URI.create(root);
-        return new HadoopStore(
-                root, FileSystem.get(uri, configuration), FileContext.getFileContext(uri, configuration));
+        return configuration;
     }
 
     private Path path(String below) {

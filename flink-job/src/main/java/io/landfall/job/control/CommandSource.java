@@ -33,8 +33,10 @@ public final class CommandSource {
                 .setGroupId("landfall-job")
                 .setStartingOffsets(OffsetsInitializer.committedOffsets(OffsetResetStrategy.EARLIEST))
                 .setProperty("partition.discovery.interval.ms", "30000")
-                // A command ends the wait at once, but a job that stops waits for the end of its last fetch.
+                // A command ends the wait at once.
                 .setProperty("fetch.max.wait.ms", "1500")
+                // A job that stops does not wait for the end of that fetch; the consumer closes in the background.
+                .setProperty("source.reader.close.timeout", "50")
                 .setDeserializer(new BinaryMode())
                 .build();
     }
