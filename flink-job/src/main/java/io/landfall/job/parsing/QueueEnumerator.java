@@ -45,6 +45,11 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     /** Looks take at most one part in so many of the time: a long queue is listed less often. */
     private static final int REST = 4;
 
+    /** The same without a signal, when a look rarely finds anything; but no longer than {@link #MAX_QUIET_NANOS}. */
+    private static final int QUIET_REST = 30;
+
+    private static final long MAX_QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** A shorter queue is listed at once when a task signals work. */
     private static final int SHORT_QUEUE = 8;
 
@@ -81,6 +86,7 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
     private long lookBegan = System.nanoTime();
 
     private long nextLook = System.nanoTime();
+    private long nextQuietLook = nextLook;
     private int handful;
     private List<Pointer> pointers = List.of();
     private Set<String> paused = Set.of();
@@ -121,11 +127,11 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
         }
         if (unread.isEmpty()) {
             long now = System.nanoTime();
-            boolean isUrgent = signalled.getAndSet(false) && pointers.size() < SHORT_QUEUE;
-            if ((now < nextLook && !isUrgent)
-                    || (now - lastWork > IDLE_AFTER_NANOS && now - lookBegan < IDLE_LOOK_NANOS)) {
+            boolean isDue = signalled.get() ? pointers.size() < SHORT_QUEUE || now >= nextLook : now >= nextQuietLook;
+            if (!isDue || (now - lastWork > IDLE_AFTER_NANOS && now - lookBegan < IDLE_LOOK_NANOS)) {
                 return Optional.empty();
             }
+            signalled.set(false);
             lookBegan = now;
             handful = FIRST_HANDFUL;
             Set<String> known = takenForScan;
@@ -143,6 +149,7 @@ final class QueueEnumerator implements SplitEnumerator<RangeSplit, QueueState> {
         Look look = new Look(pointers, paused, fresh, markers().sealedByEarlierJobs(pointers), !unread.isEmpty());
         long end = System.nanoTime();
         nextLook = end + (end - lookBegan) * REST;
+        nextQuietLook = Math.max(nextLook, end + Math.min((end - lookBegan) * QUIET_REST, MAX_QUIET_NANOS));
         return Optional.of(look);
     }
 

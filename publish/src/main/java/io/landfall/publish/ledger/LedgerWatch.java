@@ -23,6 +23,9 @@ public final class LedgerWatch implements Runnable {
     /** For a minute after the job has woken or the ledger has changed. People then send files, and wait for their totals. */
     private static final long BUSY_PAUSE_MILLIS = 150;
 
+    /** A slow check shows a busy machine. The pause is then so many times as long as the check, up to the normal one. */
+    private static final int REST = 10;
+
     private static final long BUSY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int CONTRACTS_EVERY = 5;
 
@@ -43,8 +46,11 @@ public final class LedgerWatch implements Runnable {
     public void run() {
         try {
             while (true) {
+                long began = System.nanoTime();
                 check();
-                long pause = System.nanoTime() - busyUntil < 0 ? BUSY_PAUSE_MILLIS : PAUSE_MILLIS;
+                long rest =
+                        Math.max(BUSY_PAUSE_MILLIS, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began) * REST);
+                long pause = System.nanoTime() - busyUntil < 0 ? Math.min(rest, PAUSE_MILLIS) : PAUSE_MILLIS;
                 Thread.sleep(isJobIdle ? IDLE_PAUSE_MILLIS : pause);
             }
         } catch (InterruptedException e) {

@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
 public final class TargetLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TargetLoop.class);
     private static final long PAUSE_MILLIS = 1_000;
-    private static final long IDLE_STEP_MILLIS = 50;
     private static final int MAX_IDLE_PAUSES = 30;
     private static final int MAX_PAUSES_OF_IDLE_JOB = 120;
     private static final long LONGEST_PAUSE_MILLIS = 30_000;
@@ -76,7 +75,6 @@ public final class TargetLoop implements Runnable {
                 try (Target target = opener.open()) {
                     LOG.info("{}: ready, into {}", name, target);
                     ledger.distrust(); // it may be another server now
-                    long idle = PAUSE_MILLIS;
                     while (true) {
                         long seen = watch.changes();
                         int versions = ledger.round(target);
@@ -84,11 +82,7 @@ public final class TargetLoop implements Runnable {
                         complete = true;
                         obstacle = "";
                         pause = PAUSE_MILLIS;
-                        // More versions are likely soon after one.
-                        idle = versions > 0 ? 0 : Math.min(idle + IDLE_STEP_MILLIS, PAUSE_MILLIS);
-                        if (idle < PAUSE_MILLIS) {
-                            watch.awaitChange(seen, idle);
-                        } else {
+                        if (versions == 0) {
                             awaitWork(seen, target);
                         }
                     }
