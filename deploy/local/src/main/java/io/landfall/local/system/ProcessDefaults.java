@@ -36,6 +36,10 @@ final class ProcessDefaults {
             "-XX:TrimNativeHeapInterval=10000",
             "-XX:PerfDataSamplingInterval=10000");
 
+    /** Five times Java's defaults. Most methods that a start calls a few hundred times cost more to compile than to interpret. */
+    private static final List<String> COMPILE_LATER =
+            List.of("-XX:Tier3InvocationThreshold=1000", "-XX:Tier3CompileThreshold=10000");
+
     /** The C library has eight pools of memory for each core, and each keeps some of what was freed. */
     static final String ARENAS = "MALLOC_ARENA_MAX";
 
@@ -93,6 +97,7 @@ final class ProcessDefaults {
                 .environment(inherited())
                 .environment(Map.of(ARENAS, "2"))
                 .jvm(LIGHT)
+                .jvm(COMPILE_LATER)
                 .jvm(EXTRA)
                 .jvm(
                         "-XX:+ExitOnOutOfMemoryError",
