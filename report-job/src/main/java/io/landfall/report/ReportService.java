@@ -21,6 +21,7 @@ import java.net.URI;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.hadoop.conf.Configuration;
@@ -98,7 +99,9 @@ public final class ReportService {
                     settings.uri(Setting.HDFS),
                     settings.text(Setting.SPARK_MASTER),
                     settings.path(Setting.OUTBOX));
-            BetweenReports between = new BetweenReports(spark::uses, warmUp::run, System::gc);
+            BetweenReports between = new BetweenReports(spark::uses, warmUp::run, System::gc, Clock.systemUTC());
+            CompletableFuture.delayedExecutor(BetweenReports.WARM_UP_DELAY.toSeconds(), TimeUnit.SECONDS)
+                    .execute(service::idleAgain);
             service.run(() -> {
                 if (spark.isLoaded()) {
                     between.run();

@@ -62,13 +62,11 @@ public record ClassArchives(Path folder) {
         FolderTree.remove(build);
     }
 
-    /** The size of all lists that wait for {@link #write}. It grows while processes load classes. */
+    /** The size of the lists that wait for {@link #write}, without repeated lines: a restart that loads no new class adds nothing. */
     public long listedBytes() throws IOException {
         long bytes = 0;
         for (Path build : unwritten()) {
-            for (Path list : lists(build)) {
-                bytes += list.toFile().length();
-            }
+            bytes += merged(lists(build)).stream().mapToLong(String::length).sum();
         }
         return bytes;
     }

@@ -13,11 +13,15 @@ final class ArchiveWhenQuiet {
     /** About three hundred classes. */
     private static final long MAX_GROWTH_BYTES = 30_000;
 
+    /** Longer than the minute after which the report service warms up, and so loads most of its classes. */
+    private static final int QUIET_CHECKS = 3;
+
     private static final long MIN_FREE_BYTES = DiskSpace.LOW_BYTES + (1L << 30);
 
     private final ClassArchives archives;
     private final Consumer<String> log;
     private long listed;
+    private int quietChecks;
 
     ArchiveWhenQuiet(ClassArchives archives, Consumer<String> log) {
         this.archives = archives;
@@ -27,10 +31,8 @@ final class ArchiveWhenQuiet {
     void check() throws IOException, InterruptedException {
         long before = listed;
         listed = archives.listedBytes();
-        if (before > 0
-                && listed > 0
-                && listed - before < MAX_GROWTH_BYTES
-                && archives.folder().toFile().getUsableSpace() > MIN_FREE_BYTES) {
+        quietChecks = before > 0 && listed > 0 && listed - before < MAX_GROWTH_BYTES ? quietChecks + 1 : 0;
+        if (quietChecks >= QUIET_CHECKS && archives.folder().toFile().getUsableSpace() > MIN_FREE_BYTES) {
             archives.write();
             log.accept("wrote class archives, for quicker starts: " + archives.folder());
         }

@@ -50,6 +50,19 @@ class ClassArchivesTest {
     }
 
     @Test
+    void aRestartThatLoadsTheSameClassesAddsNothingToTheLists() throws Exception {
+        List<Path> libs = List.of(writeJar().getParent());
+        ClassArchives archives = new ClassArchives(folder.resolve("archives"));
+
+        for (int start = 0; start < 2; start++) {
+            String option = archives.options(JAVA, libs).get(0);
+            Files.writeString(Path.of(option.substring(option.indexOf('=') + 1)), "a/B\na/C\n");
+        }
+
+        assertThat(archives.listedBytes()).isEqualTo(6);
+    }
+
+    @Test
     void aProcessStartsIfNothingCanBeWritten() throws Exception {
         writeJar();
         assertThat(run(new ClassArchives(
