@@ -1,5 +1,6 @@
 package io.landfall.job.landing.copy;
 
+import io.landfall.engine.hdfs.Hashes;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -16,7 +17,8 @@ final class BlockHasher implements AutoCloseable {
     /** Small enough to stay in the processor's cache while it is hashed, written and scanned. */
     private static final int BLOCK_BYTES = 256 << 10;
 
-    private static final int MOST_BLOCKS = 4;
+    /** Enough for hashing to go on while the caller waits for a core. */
+    private static final int MOST_BLOCKS = 16;
 
     private final List<MessageDigest> digests;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(work -> new Thread(work, "hash a copy"));
@@ -27,9 +29,10 @@ final class BlockHasher implements AutoCloseable {
         this.digests = List.copyOf(digests);
     }
 
-    /** A block to fill. If too many are in use, waits until the oldest is hashed, and reuses it. */
+    /** A block to fill: the oldest one if it is hashed. If too many are in use, waits for that. */
     byte[] emptyBlock() {
-        return blocks.size() < MOST_BLOCKS
+        return blocks.isEmpty()
+                        || (blocks.size() < MOST_BLOCKS && !blocks.element().isDone())
                 ? new byte[BLOCK_BYTES]
                 : blocks.remove().join();
     }
@@ -38,7 +41,7 @@ final class BlockHasher implements AutoCloseable {
     void add(byte[] block, int length) {
         blocks.add(CompletableFuture.supplyAsync(
                 () -> {
-                    digests.forEach(digest -> digest.update(block, 0, length));
+                    digests.forEach(digest -> Hashes.update(digest, block, length));
                     return block;
                 },
                 thread));

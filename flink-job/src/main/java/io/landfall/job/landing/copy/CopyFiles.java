@@ -7,6 +7,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Sha256;
+import io.landfall.engine.hdfs.Hashes;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.HdfsOutput;
 import io.landfall.engine.inspection.ScanInPassing;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -259,7 +261,9 @@ public final class CopyFiles {
     }
 
     private static CopiedFile inspected(ClaimedFile file, FindSender senders, byte[] content) throws IOException {
-        String sha256 = Sha256.hex(content);
+        MessageDigest digest = Sha256.newDigest();
+        Hashes.update(digest, content, content.length);
+        String sha256 = Hashes.hex(digest);
 
         Original original = new BytesOriginal(content);
         return senders.read(
