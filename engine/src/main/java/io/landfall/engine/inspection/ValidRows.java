@@ -94,12 +94,13 @@ final class ValidRows {
                     : 1;
         }
         figures.reserve((int) Math.min(rows, figures.limit()) - figures.size());
+        int limit = figures.limit();
         for (int n = 0; n < batch.selected(); n++) {
             int row = batch.selectedRow(n);
             for (int column = 0; column < cells.length; column++) {
                 cells[column] = value(vectors[column], row) / divisors[column];
             }
-            if (figures.size() > figures.limit()) {
+            if (figures.size() > limit) {
                 figures.foldLast();
             }
             figures.add(cells, time < 0 ? 0 : (long) value(batch.column(time), row));

@@ -2,6 +2,7 @@ package io.landfall.engine.layout.sum;
 
 import io.landfall.engine.value.Rounding;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -86,16 +87,29 @@ final class Level {
         IntStream.range(0, columns.length)
                 .filter(column -> figures.isRepeated(columns[column]))
                 .forEach(repeated::set);
-        this.before = new double[columns.length][lines.length + 1];
+        this.before = new double[columns.length][];
+        BitSet skipped = new BitSet();
         for (int place = 0; place < lines.length; place++) {
-            boolean counts = !isSkipped.test(lines[place]);
-            double[] parts = ofParts.isEmpty() ? null : ofParts.get(lines[place]);
-            for (int column = 0; column < columns.length; column++) {
-                double value =
-                        parts != null && Double.isNaN(value(place, column)) ? parts[column] : value(place, column);
-                before[column][place + 1] = before[column][place] + (counts && !Double.isNaN(value) ? value : 0);
+            if (isSkipped.test(lines[place])) {
+                skipped.set(place);
             }
         }
+        Arrays.setAll(before, column -> prefixSums(column, skipped, ofParts));
+    }
+
+    private double[] prefixSums(int column, BitSet skipped, Map<Integer, double[]> ofParts) {
+        double[] sums = new double[lines.length + 1];
+        double sum = 0;
+        for (int place = 0; place < lines.length; place++) {
+            double value = value(place, column);
+            if (Double.isNaN(value)) {
+                double[] parts = ofParts.isEmpty() ? null : ofParts.get(lines[place]);
+                value = parts == null ? 0 : parts[column];
+            }
+            sum += skipped.get(place) ? 0 : value;
+            sums[place + 1] = sum;
+        }
+        return sums;
     }
 
     int size() {

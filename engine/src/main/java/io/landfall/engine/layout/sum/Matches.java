@@ -38,6 +38,9 @@ final class Matches {
     private final BitSet known;
     private final boolean[] hinted;
 
+    /** Whether times are in order, and only sums that a scan finds can make new edges. */
+    private final boolean isPlainLog;
+
     /** The longer a table is, the more of its lines are sums by chance. */
     private final double leastAdrift;
 
@@ -67,6 +70,7 @@ final class Matches {
         this.sums = sums;
         this.known = known;
         this.leastAdrift = Math.max(0, Math.log10(level.size()) - 2);
+        this.isPlainLog = figures.hasOrderedTimes() && sums.isEmpty() && clues.equals(Clues.NONE);
         this.hinted = new boolean[level.size()];
         for (int place = 0; place < hinted.length; place++) {
             hinted[place] = clues.hint(level.line(place)) >= Clues.HINTED;
@@ -81,6 +85,11 @@ final class Matches {
         Deque<Integer> afterBreaks = new ArrayDeque<>();
         int lastFound = start;
         for (int place = start + step; place >= 0 && place < level.size(); place += step) {
+            if (isPlainLog
+                    && Math.abs(place - lastFound) >= REACH
+                    && !hasTimeOf(place, afterSums.isEmpty() ? start + step : afterSums.getLast())) {
+                return; // all further groups would have to begin at an edge, and no edge has their time
+            }
             int found = all.size();
             if (mayBeSum(place, place - step)) {
                 compare(place, start, COST_AT_EDGE);

@@ -39,6 +39,31 @@ class SumFinderTest {
     }
 
     @Test
+    void findsTheSumsOfLongDaysAtBothEndsOfALog() {
+        Figures figures = new Figures(List.of(CellKind.TIME, CellKind.TEXT, CellKind.NUMBER, CellKind.NUMBER));
+        List<Integer> sums = new ArrayList<>();
+        for (int day = 1; day <= 5; day++) {
+            List<double[]> lines = new ArrayList<>();
+            double[] sum = new double[2];
+            for (int row = 0; row < 7_000; row++) {
+                double[] cells = {100_000 + random.nextInt(90_000), 100_000 + random.nextInt(90_000)};
+                Arrays.setAll(sum, column -> sum[column] + cells[column]);
+                lines.add(cells);
+            }
+            if (day <= 2 || day == 5) {
+                int place = day == 5 ? 0 : lines.size();
+                lines.add(place, sum);
+                sums.add(figures.size() + place);
+            }
+            for (double[] cells : lines) {
+                figures.add(cells, day);
+            }
+        }
+
+        assertThat(SumFinder.find(figures, Clues.NONE)).extracting(Sum::line).isEqualTo(sums);
+    }
+
+    @Test
     void ordinaryNumbersRaiseNoMoreThanOneDoubtInTenThousandTables() {
         List<Supplier<double[]>> kinds = List.of(
                 () -> new double[] {random.nextInt(5)},
