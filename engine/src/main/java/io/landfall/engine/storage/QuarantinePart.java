@@ -2,6 +2,8 @@ package io.landfall.engine.storage;
 
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.LastUsed;
 import io.landfall.engine.storage.schema.PartSchema;
 import io.landfall.engine.validation.RejectedRow;
 import java.io.IOException;
@@ -120,7 +122,17 @@ public final class QuarantinePart {
         }
     }
 
+    /** A message as a sentence and as JSON. */
+    private record Reason(Binary english, Binary coded) {
+        Reason(Message message) {
+            this(
+                    Binary.fromConstantByteArray(message.english().getBytes(StandardCharsets.UTF_8)),
+                    Binary.fromConstantByteArray(Json.bytes(message)));
+        }
+    }
+
     private static final class Rows extends WriteSupport<BadRow> {
+        private final Map<Message, Reason> reasons = new LastUsed<>(RejectedRow.Fault.MAX_REMEMBERED);
         private final FooterRows counts;
         private @Nullable FileRef file;
         private Binary fileId = Binary.fromConstantByteArray(new byte[0]);
@@ -160,6 +172,7 @@ public final class QuarantinePart {
                 file = bad.file();
                 fileId = Binary.fromConstantByteArray(file.fileId().getBytes(StandardCharsets.UTF_8));
             }
+            Reason reason = reasons.computeIfAbsent(row.coded(), Reason::new);
             consumer.startMessage();
             binary(0, fileId);
             consumer.startField(PartSchema.GENERATION, 1);
@@ -170,10 +183,10 @@ public final class QuarantinePart {
             text(4, row.column());
             text(5, row.rule());
             text(6, row.value());
-            text(7, row.reason());
+            binary(7, reason.english());
             text(8, row.raw());
             text(9, row.keys());
-            binary(10, Binary.fromConstantByteArray(Json.bytes(row.coded())));
+            binary(10, reason.coded());
             consumer.endMessage();
         }
 

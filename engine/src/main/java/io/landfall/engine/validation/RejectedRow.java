@@ -30,6 +30,9 @@ public record RejectedRow(long row, long line, List<Fault> faults, String raw, S
      */
     public record Fault(String column, String rule, String value, Message reason) {
 
+        /** Files repeat their wrong values, so the stages remember what they worked out for so many faults. */
+        public static final int MAX_REMEMBERED = 128;
+
         /** The rule's key in counts: {@code <column>:<rule>}. */
         public String key() {
             return column + ":" + rule;

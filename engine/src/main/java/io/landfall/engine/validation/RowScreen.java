@@ -8,6 +8,7 @@ import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.engine.hdfs.LastUsed;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.layout.UnreadValues;
 import io.landfall.engine.layout.row.CutValue;
@@ -72,6 +73,9 @@ public final class RowScreen {
     private final boolean[] starts = new boolean[1 << EDGE_BITS];
 
     private final boolean[] ends = new boolean[1 << EDGE_BITS];
+    /** By column, rule and value. */
+    private final Map<List<String>, Boolean> readable = new LastUsed<>(RejectedRow.Fault.MAX_REMEMBERED);
+
     private long lastRow;
     private long misshapen;
 
@@ -254,13 +258,17 @@ public final class RowScreen {
     }
 
     private boolean isReadable(RejectedRow row) {
-        Column column = byName.get(row.column());
+        return readable.computeIfAbsent(List.of(row.column(), row.rule(), row.value()), any -> isReadable(row.first()));
+    }
+
+    private boolean isReadable(RejectedRow.Fault fault) {
+        Column column = byName.get(fault.column());
         if (column == null) {
             return false;
         }
-        String text = SpelledValue.unwrapped(Row.trimmed(row.value()));
-        if (!row.rule().equals("type")) {
-            return column.type() instanceof ColumnType.Text && !text.equals(row.value());
+        String text = SpelledValue.unwrapped(Row.trimmed(fault.value()));
+        if (!fault.rule().equals("type")) {
+            return column.type() instanceof ColumnType.Text && !text.equals(fault.value());
         }
         if (text.isEmpty() || (asks && !column.required() && Vocabulary.isMissing(text))) {
             return true;

@@ -3,6 +3,7 @@ package io.landfall.engine.validation;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.hdfs.LastUsed;
 import io.landfall.engine.key.SeenKeys;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.engine.validation.RejectedRow.Fault;
@@ -10,6 +11,7 @@ import io.landfall.engine.validation.RowViolations.Violation;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -38,7 +40,10 @@ public final class RowValidator {
     private final FieldUnquoter fields;
     private final UniqueKeys keys;
     private final RowViolations broken = new RowViolations();
+    private final Map<WrongValue, Message> knownReasons = new LastUsed<>(Fault.MAX_REMEMBERED);
     private Scratch scratch;
+
+    private record WrongValue(int column, String rule, String value) {}
 
     /** Buffers that are reused for each batch. */
     private static final class Scratch {
@@ -224,7 +229,9 @@ public final class RowValidator {
                 new String(bytes, Charset.forName(columns.get(index).dialect().charset())), MAX_VALUE_CHARS);
         Message reason = rule.equals(UniqueKeys.RULE)
                 ? keys.reason(row)
-                : new RejectionMessages(columns.get(index).dialect()).of(column, rule, value);
+                : knownReasons.computeIfAbsent(
+                        new WrongValue(index, rule, value),
+                        any -> new RejectionMessages(columns.get(index).dialect()).of(column, rule, value));
         return new Fault(column.name(), rule, value, batch.fault(row, index).orElse(reason));
     }
 
