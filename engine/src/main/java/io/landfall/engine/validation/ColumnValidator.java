@@ -227,6 +227,9 @@ abstract sealed class ColumnValidator {
         private final long minimum;
         private final long maximum;
 
+        /** For the column's scale. None if a null word looks like a number. */
+        private final Optional<FixedScaleParser> runs;
+
         LongValues(ColumnRules rules, FieldUnquoter fields, Column column, CsvDialect dialect) {
             super(rules, fields, dialect);
             this.number = new ShortNumberParser(dialect.decimalSeparator());
@@ -235,10 +238,22 @@ abstract sealed class ColumnValidator {
             long largest = digits < DIGITS ? BigDecimal.TEN.pow(digits).longValueExact() - 1 : Long.MAX_VALUE;
             this.minimum = Math.max(rules.minimumLong(), -largest);
             this.maximum = Math.min(rules.maximumLong(), largest);
+            this.runs = super.nullWords.isEmpty() && scale <= FixedScaleParser.MAX_SCALE
+                    ? Optional.of(new FixedScaleParser(dialect.decimalSeparator(), scale))
+                    : Optional.empty();
         }
 
         @Override
         int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
+            long[] values = ((ColumnVector.Longs) vector).values();
+            int runEnd = runs.isEmpty()
+                    ? from
+                    : runs.get()
+                            .parse(batch.data(), batch.slices(column), from, batch.rows(), values, minimum, maximum);
+            return takeAnyScale(batch, column, runEnd, vector, broken);
+        }
+
+        private int takeAnyScale(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
             ColumnVector.Longs target = (ColumnVector.Longs) vector;
             byte[] data = batch.data();
             long[] slices = batch.slices(column);
@@ -335,14 +350,41 @@ abstract sealed class ColumnValidator {
                         read = usual && times.parse(data, start, length);
                         value = times.micros();
                     }
-                    if (read && value >= minimum && value <= maximum) {
-                        target.set(row, value);
-                    } else {
+                    if (!read || value < minimum || value > maximum) {
                         return row;
+                    }
+                    target.set(row, value);
+                    if (row > from && value == target.value(row - 1)) {
+                        row = repeat(data, slices, row, rows, target.values());
                     }
                 }
             }
             return rows;
+        }
+
+        /** Gives the value of a row to those below it with the same text, as in a table by date. Returns the last of them. */
+        private static int repeat(byte[] data, long[] slices, int first, int rows, long[] values) {
+            int start = SliceBatch.start(slices[first]);
+            int length = SliceBatch.length(slices[first]);
+            int back = length - Long.BYTES;
+            if (back < 0 || back > 2 * Long.BYTES) {
+                return first;
+            }
+            long front = EightBytes.at(data, start);
+            long middle = EightBytes.at(data, start + back / 2);
+            long end = EightBytes.at(data, start + back);
+            for (int row = first + 1; row < rows; row++) {
+                int at = SliceBatch.start(slices[row]);
+                if ((int) slices[row] != length // negative if it is escaped
+                        || at > data.length - length // a row without this field has the slice of an earlier batch
+                        || EightBytes.at(data, at + back) != end
+                        || EightBytes.at(data, at + back / 2) != middle
+                        || EightBytes.at(data, at) != front) {
+                    return row - 1;
+                }
+                values[row] = values[first];
+            }
+            return rows - 1;
         }
     }
 
@@ -360,25 +402,32 @@ abstract sealed class ColumnValidator {
         @Override
         int takeCommon(SliceBatch batch, int column, int from, ColumnVector vector, RowViolations broken) {
             ColumnVector.Texts target = (ColumnVector.Texts) vector;
+            for (int row = from; ; ) {
+                int end = hasPattern ? row : usualUntil(batch, batch.slices(column), row, broken);
+                target.setAll(batch.data(), batch.slices(column), row, end);
+                if (end == batch.rows() || !broken.contains(end)) {
+                    return end;
+                }
+                row = end + 1;
+            }
+        }
+
+        /** The first row that has a violation, or whose text must be decoded or checked further. */
+        private int usualUntil(SliceBatch batch, long[] slices, int from, RowViolations broken) {
             byte[] data = batch.data();
-            long[] slices = batch.slices(column);
             boolean ascii = batch.isAscii();
             int rows = batch.rows();
             for (int row = from; row < rows; row++) {
-                if (!broken.contains(row)) {
-                    long slice = slices[row];
-                    int start = SliceBatch.start(slice);
-                    int length = SliceBatch.length(slice);
-                    boolean usual = length > 0
-                            && !hasPattern
-                            && isLiteral(slice)
-                            && (ascii || EightBytes.areAscii(data, start, start + length))
-                            && (allowed.isEmpty() || allowed.contains(data, start, length));
-                    if (usual) {
-                        target.set(row, data, start, length);
-                    } else {
-                        return row;
-                    }
+                long slice = slices[row];
+                int start = SliceBatch.start(slice);
+                int length = SliceBatch.length(slice);
+                boolean usual = !broken.contains(row)
+                        && length > 0
+                        && isLiteral(slice)
+                        && (ascii || EightBytes.areAscii(data, start, start + length))
+                        && (allowed.isEmpty() || allowed.contains(data, start, length));
+                if (!usual) {
+                    return row;
                 }
             }
             return rows;

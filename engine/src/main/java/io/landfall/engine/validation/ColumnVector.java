@@ -1,5 +1,6 @@
 package io.landfall.engine.validation;
 
+import io.landfall.engine.parsing.SliceBatch;
 import java.util.Arrays;
 
 /**
@@ -105,8 +106,9 @@ public abstract sealed class ColumnVector {
 
     /** UTF-8 texts. They are slices of the input bytes where possible, otherwise of an array of the vector. */
     public static final class Texts extends ColumnVector {
-        private int[] starts = new int[0];
-        private int[] lengths = new int[0];
+        /** As in {@link SliceBatch#slices}. */
+        private long[] slices = new long[0];
+
         private byte[] bytes = new byte[0];
         private byte[] ownBytes = new byte[0];
         private boolean own;
@@ -115,13 +117,11 @@ public abstract sealed class ColumnVector {
         /** Resets the vector; texts may be slices of the shared bytes. */
         @Override
         void reserve(int rows, byte[] shared) {
-            if (starts.length < rows) {
-                starts = new int[rows];
-                lengths = new int[rows];
+            if (slices.length < rows) {
+                slices = new long[rows];
             }
             // Rows that get no text are copied with the others, so they must not point into the batch before.
-            Arrays.fill(starts, 0, rows, 0);
-            Arrays.fill(lengths, 0, rows, 0);
+            Arrays.fill(slices, 0, rows, 0);
             bytes = shared;
             own = false;
             used = 0;
@@ -142,21 +142,35 @@ public abstract sealed class ColumnVector {
 
         /** First byte of a row's text. */
         public int start(int row) {
-            return starts[row];
+            return SliceBatch.start(slices[row]);
         }
 
         /** Length of a row's text in bytes. */
         public int length(int row) {
-            return lengths[row];
+            return (int) slices[row];
         }
 
         void set(int row, byte[] source, int start, int length) {
             if (own || source != bytes) {
                 setCopy(row, source, start, length);
             } else {
-                starts[row] = start;
-                lengths[row] = length;
+                place(row, start, length);
             }
+        }
+
+        /** Sets some rows to their fields, none of which is escaped. */
+        void setAll(byte[] source, long[] fields, int from, int to) {
+            if (!own && source == bytes) {
+                System.arraycopy(fields, from, slices, from, to - from);
+                return;
+            }
+            for (int row = from; row < to; row++) {
+                setCopy(row, source, SliceBatch.start(fields[row]), SliceBatch.length(fields[row]));
+            }
+        }
+
+        private void place(int row, int start, int length) {
+            slices[row] = ((long) start << Integer.SIZE) | length;
         }
 
         private void setCopy(int row, byte[] source, int start, int length) {
@@ -164,20 +178,18 @@ public abstract sealed class ColumnVector {
                 copyRowsBefore(row);
             }
             append(source, start, length);
-            starts[row] = used - length;
-            lengths[row] = length;
+            place(row, used - length, length);
         }
 
         private void copyRowsBefore(int row) {
             byte[] shared = bytes;
             if (ownBytes.length == 0) {
-                ownBytes = new byte[Math.max(1_024, Math.min(shared.length, 64 * starts.length))];
+                ownBytes = new byte[Math.max(1_024, Math.min(shared.length, 64 * slices.length))];
             }
             bytes = ownBytes;
             own = true;
             for (int earlier = 0; earlier < row; earlier++) {
-                append(shared, starts[earlier], lengths[earlier]);
-                starts[earlier] = used - lengths[earlier];
+                setCopy(earlier, shared, start(earlier), length(earlier));
             }
         }
 

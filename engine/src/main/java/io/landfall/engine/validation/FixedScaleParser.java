@@ -33,23 +33,44 @@ final class FixedScaleParser {
     /** Parses the fields of some rows, and returns the first row that has another notation. */
     int parse(byte[] data, long[] slices, int from, int to, double[] values) {
         for (int row = from; row < to; row++) {
-            long slice = slices[row];
-            int start = SliceBatch.start(slice);
-            int length = (int) slice; // negative if it is escaped
-            int word = start + length - Long.BYTES;
-            if (length <= 0 || word < 0 || word > data.length - Long.BYTES) {
+            int number = number(data, slices[row]);
+            if (number < 0) {
                 return row;
             }
-            int sign = (((data[start] & 0xFF) ^ '-') - 1) >>> 31;
-            length -= sign;
-            long digits = (EightBytes.at(data, word) ^ expected) & (-1L << (-length * Byte.SIZE));
-            if (((length - minLength) | (Long.BYTES - length)) < 0
-                    || (((digits + room) | digits) & HIGHEST_BITS) != 0) {
-                return row;
-            }
-            // The separator is 0 now, and the digits before it move into its place.
-            values[row] = (int) ShortNumberParser.value(digits + 0xFF * (digits & integerPart)) / signedDivisors[sign];
+            values[row] = (number >>> 1) / signedDivisors[number & 1];
         }
         return to;
+    }
+
+    /** The same for unscaled values. It also ends at a value beyond the limits. */
+    int parse(byte[] data, long[] slices, int from, int to, long[] values, long minimum, long maximum) {
+        for (int row = from; row < to; row++) {
+            int number = number(data, slices[row]);
+            int sign = number & 1;
+            int value = ((number >>> 1) ^ -sign) + sign;
+            if (number < 0 || value < minimum || value > maximum) {
+                return row;
+            }
+            values[row] = value;
+        }
+        return to;
+    }
+
+    /** All digits as an integer, followed by a bit for the minus; -1 for another notation. */
+    private int number(byte[] data, long slice) {
+        int start = SliceBatch.start(slice);
+        int length = (int) slice; // negative if it is escaped
+        int word = start + length - Long.BYTES;
+        if (length <= 0 || word < 0 || word > data.length - Long.BYTES) {
+            return -1;
+        }
+        int sign = (((data[start] & 0xFF) ^ '-') - 1) >>> 31;
+        length -= sign;
+        long digits = (EightBytes.at(data, word) ^ expected) & (-1L << (-length * Byte.SIZE));
+        if (((length - minLength) | (Long.BYTES - length)) < 0 || (((digits + room) | digits) & HIGHEST_BITS) != 0) {
+            return -1;
+        }
+        // The separator is 0 now, and the digits before it move into its place.
+        return ((int) ShortNumberParser.value(digits + 0xFF * (digits & integerPart)) << 1) | sign;
     }
 }

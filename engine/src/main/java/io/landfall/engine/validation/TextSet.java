@@ -64,6 +64,11 @@ final class TextSet {
             return false;
         }
         long key = EightBytes.key(bytes, start, length);
+        // A short text in its first slot needs no loop, so that the caller's loop stays simple.
+        return (key > 0 && keys[place(key)] == key) || search(key, bytes, start, length);
+    }
+
+    private boolean search(long key, byte[] bytes, int start, int length) {
         int place = place(key);
         for (byte[] word = table[place]; word != null; word = table[place]) {
             boolean same = keys[place] == key

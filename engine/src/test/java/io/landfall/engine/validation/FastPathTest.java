@@ -15,14 +15,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The fast parsers in {@link ColumnValidator} give the same results as {@link ColumnRules}. */
 class FastPathTest {
     private static final long SEED = 20261121;
     private static final int ROUNDS = 400;
-    private static final int ROWS = 200;
+    private static final int ROWS = 400;
 
     private static final List<ColumnType> TYPES = List.of(
             new ColumnType.Int64(),
@@ -227,14 +229,28 @@ class FastPathTest {
 
     private static SliceBatch batch(Random random, DatasetContract contract) {
         StringBuilder text = new StringBuilder();
+        String line = "";
         for (int row = 0; row < ROWS; row++) {
-            for (int c = 0; c < contract.columns().size(); c++) {
-                text.append(c > 0 ? ";" : "").append(value(random));
-            }
-            text.append('\n');
+            line = line.isEmpty() || random.nextBoolean() ? line(random, contract) : alike(random, line);
+            text.append(line).append('\n');
         }
         return ParsedText.batch(
                 contract, contract.columns().stream().map(Column::source).toList(), text.toString());
+    }
+
+    private static String line(Random random, DatasetContract contract) {
+        int fields = random.nextInt(20) == 0 ? 1 : contract.columns().size();
+        return Stream.generate(() -> value(random)).limit(fields).collect(Collectors.joining(";"));
+    }
+
+    /** The same line, or one with another digit, since some parsers take runs of values. */
+    private static String alike(Random random, String line) {
+        char[] signs = line.toCharArray();
+        int at = random.nextInt(signs.length);
+        if (random.nextBoolean() && Character.isDigit(signs[at])) {
+            signs[at] = (char) ('0' + random.nextInt(10));
+        }
+        return new String(signs);
     }
 
     private static String value(Random random) {

@@ -1,6 +1,7 @@
 package io.landfall.engine.storage.encoding;
 
 import io.landfall.engine.validation.ColumnVector;
+import java.util.Arrays;
 import java.util.Optional;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Encoding;
@@ -10,51 +11,49 @@ import org.apache.parquet.column.statistics.Statistics;
 
 /** Encodes a BOOLEAN column with one bit per value. */
 public final class BooleanColumnEncoder extends ColumnEncoder {
-    private final boolean[] values;
+    private final byte[] bits;
     private int count;
+    private int trueCount;
 
     public BooleanColumnEncoder(ColumnDescriptor column, EncoderBuffers scratch) {
         super(column, scratch);
-        this.values = new boolean[scratch.numbers().length];
+        this.bits = new byte[scratch.numbers().length / Byte.SIZE + 1];
     }
 
     @Override
     void forget() {
         count = 0;
+        trueCount = 0;
+        Arrays.fill(bits, (byte) 0);
     }
 
     @Override
     void take(ColumnVector vector, int[] selection, int from, int to) {
         long[] booleans = ((ColumnVector.Longs) vector).values();
-        for (int n = from; n < to; n++) {
-            values[count++] = booleans[selection[n]] != 0;
+        int at = count;
+        int trues = trueCount;
+        for (int n = from; n < to; n++, at++) {
+            int bit = (int) booleans[selection[n]];
+            bits[at >>> 3] |= (byte) (bit << (at & 7));
+            trues += bit;
         }
+        count = at;
+        trueCount = trues;
     }
 
     @Override
     Encoding encode(LittleEndianBuffer out) {
-        for (int from = 0; from < count; from += Byte.SIZE) {
-            int bits = 0;
-            for (int n = from; n < Math.min(count, from + Byte.SIZE); n++) {
-                bits |= (values[n] ? 1 : 0) << (n - from);
-            }
-            out.putByte(bits);
-        }
-        count = 0;
+        out.put(bits, 0, (count + Byte.SIZE - 1) / Byte.SIZE);
+        forget();
         return Encoding.PLAIN;
     }
 
     @Override
     Statistics<?> statistics() {
-        boolean anyTrue = false;
-        boolean allTrue = true;
-        for (int n = 0; n < count; n++) {
-            anyTrue |= values[n];
-            allTrue &= values[n];
-        }
+
         BooleanStatistics statistics = (BooleanStatistics) Statistics.createStats(type());
         if (count > 0) {
-            statistics.setMinMax(allTrue, anyTrue);
+            statistics.setMinMax(trueCount == count, trueCount > 0);
         }
         return statistics;
     }

@@ -43,50 +43,58 @@ final class DeltaEncoder {
         out.putVarInt(BLOCK / MINIBLOCK);
         out.putVarInt(count);
         out.putVarInt(zigZag(numbers[0]));
-        int unused = Long.SIZE - bits;
+
         long[] differences = new long[BLOCK];
+        long[] largest = new long[BLOCK / MINIBLOCK];
         for (int from = 1; from < count; from += BLOCK) {
             int length = Math.min(BLOCK, count - from);
             long least = Long.MAX_VALUE;
-            for (int n = 0; n < length; n++) {
-                differences[n] = ((numbers[from + n] - numbers[from + n - 1]) << unused) >> unused;
-                least = Math.min(least, differences[n]);
+            long before = numbers[from - 1];
+            for (int start = 0; start < length; start += MINIBLOCK) {
+                int end = Math.min(length, start + MINIBLOCK);
+                long most = Long.MIN_VALUE;
+                for (int n = start; n < end; n++) {
+                    long number = numbers[from + n];
+                    long difference = bits == Long.SIZE ? number - before : (int) (number - before);
+                    before = number;
+                    differences[n] = difference;
+                    least = Math.min(least, difference);
+                    most = Math.max(most, difference);
+                }
+                largest[start / MINIBLOCK] = most;
             }
             Arrays.fill(differences, length, BLOCK, least);
-            out.putVarInt(zigZag(least));
-            putBlock(differences, least, out);
+            putBlock(differences, length, least, largest, out);
         }
     }
 
-    /** Writes the widths of the miniblocks, then their values. Those behind the last value have the width 0 and take no room. */
-    private static void putBlock(long[] values, long least, LittleEndianBuffer out) {
+    /** Writes the least value, the widths of the miniblocks, then their values. Those behind the last value have the width 0 and take no room. */
+    private static void putBlock(long[] values, int length, long least, long[] largest, LittleEndianBuffer out) {
+        out.putVarInt(zigZag(least));
         int widthsAt = out.size();
         out.putInt(0);
         int widths = 0;
-        for (int from = 0; from < BLOCK; from += MINIBLOCK) {
-            long all = 0;
-            for (int n = from; n < from + MINIBLOCK; n++) {
-                values[n] -= least;
-                all |= values[n];
-            }
-            widths |= width(all) << (from / MINIBLOCK * Byte.SIZE);
-            if (all != 0) {
-                pack(values, from, width(all), out);
+        for (int miniblock = 0; miniblock * MINIBLOCK < length; miniblock++) {
+            int width = width(largest[miniblock] - least);
+            widths |= width << (miniblock * Byte.SIZE);
+            if (width != 0) {
+                pack(values, miniblock * MINIBLOCK, least, width, out);
             }
         }
         out.setInt(widthsAt, widths);
     }
 
-    private static void pack(long[] values, int from, int width, LittleEndianBuffer out) {
+    private static void pack(long[] values, int from, long least, int width, LittleEndianBuffer out) {
         long pending = 0;
         int bits = 0;
         for (int n = from; n < from + MINIBLOCK; n++) {
-            pending |= values[n] << bits;
+            long value = values[n] - least;
+            pending |= value << bits;
             bits += width;
             if (bits >= Long.SIZE) {
                 out.putLong(pending);
                 bits -= Long.SIZE;
-                pending = bits == 0 ? 0 : values[n] >>> (width - bits);
+                pending = bits == 0 ? 0 : value >>> (width - bits);
             }
         }
         if (bits > 0) {
