@@ -17,6 +17,7 @@ import io.landfall.format.sheet.RecentBooks;
 import io.landfall.format.sheet.SheetRecords;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.HashedOriginal;
 import io.landfall.format.source.Original;
 import io.landfall.format.text.TextCharset;
 import java.io.IOException;
@@ -159,7 +160,7 @@ public final class SplitReader implements BatchReader {
             Original original = inMemory
                     ? new BytesOriginal(hdfs.read(copy.path(), copy.offset(), Math.toIntExact(file.bytes())))
                     : hdfs.original(copy, file.bytes());
-            open = Container.open(original, ContentLimits.DEFAULT);
+            open = Container.open(new HashedOriginal(original, file.sha256(), false), ContentLimits.DEFAULT);
             container = open;
             unpacked = file;
         }

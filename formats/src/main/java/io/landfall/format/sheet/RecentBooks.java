@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.text.Sha256;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.ContentLimits;
+import io.landfall.format.source.HashedOriginal;
 import io.landfall.format.source.Original;
 import java.io.Closeable;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class RecentBooks {
         }
         Original data = container.seekable(entry);
         try {
-            String key = data.length() < MIN_BYTES ? "" : format.id() + hashOf(data) + container.limits();
+            String key = data.length() < MIN_BYTES ? "" : keyOf(format.id().name() + container.limits(), data);
             Optional<Book> recent = find(key);
             Book book = recent.isPresent() ? recent.get() : decode(format, data, container);
             container.attach(new Decoded(format.id(), entry, key, book));
@@ -97,6 +98,14 @@ public final class RecentBooks {
         }
     }
 
+    /** An old hash may find a workbook, but names no new one: other files would get the cells of an altered copy. */
+    private static String keyOf(String prefix, Original data) throws IOException {
+        if (data instanceof HashedOriginal known && (known.isFresh() || has(prefix + known.sha256()))) {
+            return prefix + known.sha256();
+        }
+        return prefix + hashOf(data);
+    }
+
     private static String hashOf(Original data) throws IOException {
         Hashed hashed = lastHashed;
         if (!hashed.original().refersTo(data)) {
@@ -114,6 +123,10 @@ public final class RecentBooks {
             }
             return HexFormat.of().formatHex(digest.digest());
         }
+    }
+
+    private static synchronized boolean has(String key) {
+        return BOOKS.containsKey(key);
     }
 
     private static synchronized Optional<Book> find(String key) {

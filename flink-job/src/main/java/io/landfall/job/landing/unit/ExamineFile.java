@@ -17,6 +17,7 @@ import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.key.SharedKeys;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.csv.RecordRange;
+import io.landfall.format.source.HashedOriginal;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim;
@@ -138,7 +139,10 @@ final class ExamineFile {
     /** A generation that keeps its layout also keeps its sender, unless its claim names another one or, by an empty name, none. */
     private CopiedFile inspect(Claim claim, DatasetContract contract, CopiedFile file, RawCopy raw, OpenProofs proofs)
             throws IOException {
-        Original original = hdfs.original(raw, file.claimed().bytes());
+        Original original = new HashedOriginal(
+                hdfs.original(raw, file.claimed().bytes()),
+                file.sha256(),
+                claim.reprocess().isEmpty());
         if (!claim.keepsLayout()) {
             return new FindSender(hdfs, claim, contract, rangeBytes, proofs).read(file, original);
         }
