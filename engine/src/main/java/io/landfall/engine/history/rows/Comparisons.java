@@ -26,6 +26,7 @@ final class Comparisons {
     static final int SAMPLED_ROWS = 10_000;
 
     private static final int ONE_PROBED_IN = 4;
+    private static final int ONE_LABEL_PROBED_IN = 3;
 
     private final RowShape shape;
     private final StoredBlocks blocks;
@@ -55,28 +56,35 @@ final class Comparisons {
                         .ifPresentOrElse(shared -> results.put(other.id(), shared), () -> open.add(other));
             }
         }
-        List<Version> ordered = by == By.VALUES ? probe(version, blocks.byPart(open)) : blocks.byPart(open);
+        List<Version> ordered = probe(version, blocks.byPart(open), by);
         List<Shared> fresh = ordered.isEmpty()
                 ? List.of()
                 : by == By.LABELS ? byLabels(version, ordered) : compare(version, ordered, by);
         for (int i = 0; i < ordered.size(); i++) {
             Version other = ordered.get(i);
             Shared shared = fresh.get(i);
-            if (blocks.damage(version.stored()).isEmpty()
-                    && blocks.damage(other.stored()).isEmpty()) {
+            if (wereRead(version, other)) {
                 results.put(other.id(), shared);
                 remember(version, other, by, shared);
             }
         }
         return others.stream()
-                .map(other -> results.getOrDefault(
-                        other.id(), new Shared(other.id(), RowSet.NONE, RowSet.NONE, RowSet.NONE, false)))
+                .map(other -> results.getOrDefault(other.id(), noPairs(other)))
                 .toList();
     }
 
+    private static Shared noPairs(Version other) {
+        return new Shared(other.id(), RowSet.NONE, RowSet.NONE, RowSet.NONE, false);
+    }
+
+    private boolean wereRead(Version version, Version other) {
+        return blocks.damage(version.stored()).isEmpty()
+                && blocks.damage(other.stored()).isEmpty();
+    }
+
     /** Leaves out the others that differ in a few columns, so that their further columns need not be read. */
-    private List<Version> probe(Version version, List<Version> others) throws IOException {
-        List<String> columns = RowShape.spread(shape.probed(), shape.compared().size() / ONE_PROBED_IN);
+    private List<Version> probe(Version version, List<Version> others, By by) throws IOException {
+        List<String> columns = probed(by);
         if (others.isEmpty() || columns.size() < 2) {
             return others;
         }
@@ -85,10 +93,30 @@ final class Comparisons {
                 side(version, RowSet.ALL, hashes),
                 others.stream().map(other -> side(other, RowSet.ALL, hashes)).toList(),
                 true);
-        return IntStream.range(0, others.size())
-                .filter(i -> !pairs.get(i).mine().rows().isEmpty())
-                .mapToObj(others::get)
-                .toList();
+        List<Version> left = new ArrayList<>();
+        for (int i = 0; i < others.size(); i++) {
+            Version other = others.get(i);
+            if (!pairs.get(i).mine().rows().isEmpty()) {
+                left.add(other);
+            } else if (wereRead(version, other)) {
+                remember(version, other, By.VALUES, noPairs(other));
+                if (shape.labels().containsAll(columns)) {
+                    remember(version, other, By.LABELS, noPairs(other));
+                }
+            }
+        }
+        return left;
+    }
+
+    /** Rows with other labels also have other values, so one probe serves both searches if most columns are labels. */
+    private List<String> probed(By by) {
+        List<String> labels = RowShape.spread(shape.labels(), shape.labels().size() / ONE_LABEL_PROBED_IN);
+        int values = shape.compared().size() / ONE_PROBED_IN;
+        return switch (by) {
+            case KEY -> List.of();
+            case VALUES -> labels.size() >= values ? labels : RowShape.spread(shape.probed(), values);
+            case LABELS -> labels;
+        };
     }
 
     private void remember(Version version, Version other, By by, Shared shared) {

@@ -104,6 +104,24 @@ class StoredVersionRowsTest {
     }
 
     @Test
+    void rowsWithManyLabelsArePairedOnlyIfAllOfTheseAreEqual() throws IOException {
+        String texts = IntStream.range(0, 5)
+                .mapToObj(n -> "      - {name: t" + n + ", logicalType: string}\n")
+                .collect(Collectors.joining());
+        DatasetContract wide =
+                read(yaml(TEXT, DATE, DECIMAL).replace("customProperties:", texts + "customProperties:"));
+        Version first = data.add(wide, "a,2026-03-01,EUR,1", "b,2026-03-01,EUR,1");
+        Version revised = data.add(wide, "a,2026-03-01,USD,1", "b,2026-03-01,EUR,7");
+        Version other = data.add(wide, "c,2026-03-01,EUR,1");
+        StoredVersionRows rows = data.cold(wide);
+
+        assertThat(rows.compare(revised, first, By.VALUES).mine()).isEqualTo(RowSet.NONE);
+        assertThat(rows.compare(revised, first, By.LABELS).mine()).isEqualTo(RowSet.of(2));
+        assertThat(rows.compare(other, first, By.VALUES).mine()).isEqualTo(RowSet.NONE);
+        assertThat(rows.compare(other, first, By.LABELS).mine()).isEqualTo(RowSet.NONE);
+    }
+
+    @Test
     void wideRowsAreEqualOnlyIfAllTheirColumnsAre() throws IOException {
         String channels = IntStream.range(0, 40)
                 .mapToObj(n -> "      - {name: c" + n + ", logicalType: number}\n")
