@@ -29,6 +29,9 @@ final class NumberCell {
     /** Excel counts a 29 February 1900, which did not exist. */
     private static final int NO_DAY = 60;
 
+    /** Rounding changes a number by less than this share. Long before the last day, that is half a millisecond. */
+    private static final double MAX_ROUNDING = 1e-14;
+
     /** 31 December 9999. */
     private static final double LAST_DAY = 2_958_465.999_999_99;
 
@@ -41,6 +44,7 @@ final class NumberCell {
     private final byte[] own = new byte[32];
     private long mantissa;
     private int scale;
+    private boolean isAsShown;
 
     /** The number that a workbook stores for a day. */
     static long serial(LocalDate day, boolean from1904) {
@@ -52,13 +56,20 @@ final class NumberCell {
         text = source;
         start = offset;
         length = count;
-        boolean isUsual = count > 0 && scan();
+        boolean isPlain = count > 0 && scan();
+        if (isPlain && style.type().isTime() && text[start] != '-') {
+            double millis = mantissa / (double) POWERS[scale] * DAY;
+            // Rounding to the shown digits matters only halfway between two milliseconds.
+            if (Math.abs(millis - Math.rint(millis)) + millis * MAX_ROUNDING < 0.5) {
+                return time(Math.round(millis), style.type(), from1904);
+            }
+        }
+        boolean isUsual = isPlain && (isAsShown || round(text[start] == '-'));
         if (!isUsual && !normalise()) {
             return CellType.TEXT;
         }
         if (style.type().isTime()) {
-            double days =
-                    isUsual && text[start] != '-' ? mantissa / (double) POWERS[scale] : Double.parseDouble(string());
+            double days = Double.parseDouble(string());
             return days < 0 || days > LAST_DAY ? CellType.NUMBER : time(Math.round(days * DAY), style.type(), from1904);
         }
         if (style.type() == CellType.CODE) {
@@ -89,9 +100,8 @@ final class NumberCell {
         int count = end - first - (point < 0 ? 0 : 1);
         mantissa = digits;
         scale = point < 0 ? 0 : end - point - 1;
-        return count > 0
-                && count <= LONG_DIGITS
-                && (point < 0 || (count <= SHOWN_DIGITS && text[end - 1] != '0') || round(first > start));
+        isAsShown = point < 0 || (count <= SHOWN_DIGITS && text[end - 1] != '0');
+        return count > 0 && count <= LONG_DIGITS;
     }
 
     private boolean round(boolean negative) {

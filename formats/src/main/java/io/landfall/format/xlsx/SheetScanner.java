@@ -8,6 +8,7 @@ import io.landfall.format.xlsx.XmlScanner.Token;
 import io.landfall.format.xml.XmlPartReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Reads a sheet as Excel, LibreOffice and the common libraries write it: no prefixes, no comments, double quotes. */
@@ -39,6 +40,9 @@ final class SheetScanner {
     private static final int SHARED = 0;
     private static final int NUMBER = 1;
     private static final int INLINE_TEXT = 2;
+    private static final int BOOLEAN = 3;
+    private static final byte[] TRUE_TEXT = "true".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] FALSE_TEXT = "false".getBytes(StandardCharsets.US_ASCII);
     private static final Token[] TYPE_TOKENS =
             TYPES.stream().map(type -> Token.of(type + '"')).toArray(Token[]::new);
 
@@ -176,6 +180,9 @@ final class SheetScanner {
             xml.expect(VALUE_END);
             if (type == NUMBER && xml.valueLength > 0) {
                 book.number(xml.value, xml.valueStart, xml.valueLength, formats.of(style));
+            } else if (type == BOOLEAN && xml.valueLength == 1) {
+                byte[] text = xml.value[xml.valueStart] == '1' ? TRUE_TEXT : FALSE_TEXT;
+                book.value(CellType.BOOLEAN, text, 0, text.length);
             } else {
                 general.value(TYPES.get(type), xml.string(), style);
             }

@@ -20,6 +20,7 @@ final class XmlScanner {
 
     private static final int WINDOW = 256 << 10;
     private static final int PADDING = 32;
+    private static final long HIGHEST_BITS = EightBytes.ONES << 7;
 
     /** Starting the general parser for one text costs as much as letting it parse so many bytes. */
     private static final int PARSER_COST = 1_024;
@@ -143,16 +144,17 @@ final class XmlScanner {
         }
     }
 
-    /** Reads up to nine digits. */
+    /** Reads up to seven digits, which is enough for every row, style and shared text. They are added up in pairs, fours and eights. */
     int integer() throws UnusualXmlException {
-        int end = at;
-        int number = 0;
-        while (data[end] >= '0' && data[end] <= '9') {
-            number = number * 10 + data[end++] - '0';
-        }
-        UnusualXmlException.unless(end > at && end - at <= 9);
-        at = end;
-        return number;
+        long word = EightBytes.at(data, at) ^ (EightBytes.ONES * '0');
+        long aboveNine = (word | (word + EightBytes.ONES * (0x80 - 10))) & HIGHEST_BITS;
+        int count = Long.numberOfTrailingZeros(aboveNine) / Byte.SIZE;
+        UnusualXmlException.unless(count > 0 && count < Long.BYTES);
+        at += count;
+        long digits = word << (Long.SIZE - Byte.SIZE * count);
+        long pairs = (digits * 10 + (digits >>> 8)) & 0x00FF_00FF_00FF_00FFL;
+        long fours = (pairs * 100 + (pairs >>> 16)) & 0x0000_FFFF_0000_FFFFL;
+        return (int) (fours * 10_000 + (fours >>> 32));
     }
 
     /** Passes over a space and an attribute, if they are next. */
@@ -181,6 +183,10 @@ final class XmlScanner {
 
     /** The same if it has none left. */
     boolean closeTag() throws UnusualXmlException {
+        if (data[at] == '>') {
+            at++;
+            return false;
+        }
         skipSpace();
         boolean isEmpty = data[at] == '/';
         at += isEmpty ? 1 : 0;
@@ -192,7 +198,7 @@ final class XmlScanner {
     void text() throws UnusualXmlException {
         boolean isLiteral = true;
         hasUnderscore = false;
-        int end = at;
+        int end = endOfPlain();
         for (byte sign = data[end]; sign != '<'; sign = data[++end]) {
             if (sign > '&' && sign != '_') {
                 continue;
@@ -213,6 +219,19 @@ final class XmlScanner {
         if (!isLiteral) {
             set(resolved(string().replace("\r\n", "\n").replace('\r', '\n')));
             hasUnderscore = true;
+        }
+    }
+
+    /** The first byte that is a tag's start, an underscore, no ASCII, or below the apostrophe. A borrow marks only later bytes. */
+    private int endOfPlain() {
+        for (int end = at; ; end += Long.BYTES) {
+            long word = EightBytes.at(data, end);
+            long found = EightBytes.zeros(word ^ (EightBytes.ONES * '<'))
+                    | EightBytes.zeros(word ^ (EightBytes.ONES * '_'))
+                    | ((word | (word - EightBytes.ONES * '\'')) & HIGHEST_BITS);
+            if (found != 0) {
+                return end + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
         }
     }
 

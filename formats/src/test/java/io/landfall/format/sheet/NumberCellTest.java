@@ -7,7 +7,9 @@ import io.landfall.format.record.CellType;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -23,6 +25,24 @@ class NumberCellTest {
     private String read(String stored, CellType shown, boolean from1904) {
         cell.read(utf8(">" + stored + "<"), 1, stored.length(), NumberStyle.of(shown), from1904);
         return new String(cell.text, cell.start, cell.length, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aTimeIsThatOfTheShownDigitsAlsoHalfwayBetweenMilliseconds() {
+        Random random = new Random(3);
+        NumberCell time = new NumberCell();
+        for (int i = 0; i < 5_000; i++) {
+            double millis = random.nextInt(80_000_000) + 1.5 + random.nextGaussian() / (i % 2 == 0 ? 1 : 300);
+            double days = 46_023 + millis / 86_400_000;
+            double shown = new BigDecimal(days).round(new MathContext(15)).doubleValue();
+            byte[] stored = String.valueOf(days).getBytes(StandardCharsets.UTF_8);
+
+            time.read(stored, 0, stored.length, NumberStyle.builtIn(22), false);
+
+            assertThat(LocalDateTime.parse(new String(time.text, time.start, time.length, StandardCharsets.UTF_8)))
+                    .isEqualTo(LocalDateTime.of(1899, 12, 30, 0, 0)
+                            .plus(Duration.ofMillis(Math.round(shown * 86_400_000))));
+        }
     }
 
     @Test
