@@ -8,12 +8,13 @@ import java.util.function.Supplier;
 
 /** Lays the records of a {@link io.landfall.format.record.RecordReader} out as a batch. */
 final class RecordBatch implements RecordSink {
+    private static final int FIRST_BYTES = 1 << 16;
     private static final int FULL_BYTES = 1 << 20;
 
     private final SliceBatch batch;
     private final int fields;
     private final long lineBefore;
-    private byte[] bytes = new byte[1 << 16];
+    private byte[] bytes;
     private int used;
     private long line;
 
@@ -21,8 +22,10 @@ final class RecordBatch implements RecordSink {
      * Fills an empty batch whose columns are the reader's fields.
      *
      * @param lineBefore number of the line before the reader's first one
+     * @param isFirst whether no batch was filled before it, so that the table may be short
      */
-    RecordBatch(SliceBatch batch, int fields, long lineBefore) {
+    RecordBatch(SliceBatch batch, int fields, long lineBefore, boolean isFirst) {
+        this.bytes = new byte[isFirst ? FIRST_BYTES : FULL_BYTES + FIRST_BYTES];
         this.lineBefore = lineBefore;
         this.batch = batch;
         this.fields = fields;

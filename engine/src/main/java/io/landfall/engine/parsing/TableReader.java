@@ -24,7 +24,8 @@ final class TableReader implements BatchReader {
     public SliceBatch next() throws IOException {
         SliceBatch rows =
                 new SliceBatch(context, new byte[0], columns, BatchReader.capacity(columns, MAX_ROWS), nextRow);
-        RecordBatch batch = new RecordBatch(rows, context.fields(), lineBefore);
+        RecordBatch batch = new RecordBatch(
+                rows, context.fields(), lineBefore, nextRow == context.range().firstRow());
         boolean more = records.read(batch);
         nextRow += rows.rows();
         if (!more) {
