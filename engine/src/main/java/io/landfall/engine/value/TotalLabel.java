@@ -29,6 +29,10 @@ public enum TotalLabel {
             .map(label -> label.split("[ -]", -1)[0])
             .collect(Collectors.toUnmodifiableSet());
 
+    /** Latin, Greek and Cyrillic in lower case. Every text of a table is judged, and {@link Character} is slow beyond Latin-1. */
+    private static final int[] LOWER_CASE =
+            IntStream.range(0, 0x500).map(Character::toLowerCase).toArray();
+
     /** Hashes of their first and last three letters. */
     private static final BitSet EDGES = FIRST_WORDS.stream()
             .flatMapToInt(word -> IntStream.of(edge(word, 0), edge(word, word.length() - 3)))
@@ -83,7 +87,8 @@ public enum TotalLabel {
     private static int edge(String text, int at) {
         int hash = 0;
         for (int i = at; i < at + 3; i++) {
-            hash = 31 * hash + Character.toLowerCase(text.charAt(i));
+            char letter = text.charAt(i);
+            hash = 31 * hash + (letter < LOWER_CASE.length ? LOWER_CASE[letter] : Character.toLowerCase(letter));
         }
         return hash & 0xFFFF;
     }

@@ -61,6 +61,36 @@ class LosslessTypesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "7, 999.99, ''",
+        "-7, -0.07, ''",
+        "7.5, 1, pieces",
+        "7, 1000, amount",
+        "7, -1000, amount",
+        "7, 0.125, amount"
+    })
+    void aCellWidensItsColumnOnlyIfItDoesNotFit(double pieces, double amount, String widened) throws IOException {
+        DatasetContract contract = Reading.contract(
+                "{name: boat, logicalType: string}, {name: pieces, logicalType: integer},"
+                        + " {name: amount, logicalType: number, physicalType: 'decimal(5,2)'}",
+                "format: xlsx",
+                "reading: ask",
+                "series: additions");
+        byte[] book = new WrittenBook()
+                .sheet("May")
+                .row("boat", "pieces", "amount")
+                .row("Tern", 2, 3.5)
+                .row("Skua", pieces, amount)
+                .xlsx();
+
+        assertThat(new InspectContent(contract, Long.MAX_VALUE)
+                        .inspect(new BytesOriginal(book))
+                        .growth())
+                .extracting(Growth::subject)
+                .isEqualTo(widened.isEmpty() ? List.of() : List.of(widened));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"2024-05-04", "deep", "3-4", "<1", "10-20"})
     void anOddValueBesideTheAmountLeavesItsCellEmpty(String odd) throws IOException {
         Reading later = Reading.of(draft(BERTHS).contract(), BERTHS + "2024-05-04,Gull," + odd + ",12\n");

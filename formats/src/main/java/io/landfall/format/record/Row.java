@@ -27,15 +27,19 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
 
     /** Whether a cell shows nothing. */
     public boolean isBlank(int field) {
-        return field >= size()
-                || (cells instanceof TypedCells typed
-                        ? typed.isBlank(field)
-                        : text(field).isEmpty());
+        return cells instanceof TypedCells typed
+                ? field >= typed.size() || typed.isBlank(field)
+                : text(field).isEmpty();
     }
 
     /** What the format knows of a cell. */
     public CellType type(int field) {
-        return field < size() && cells instanceof TypedCells typed ? typed.type(field) : CellType.UNKNOWN;
+        return cells instanceof TypedCells typed && field < typed.size() ? typed.type(field) : CellType.UNKNOWN;
+    }
+
+    /** See {@link TypedCells#plainNumber}. */
+    public double plainNumber(int field) {
+        return cells instanceof TypedCells typed && field < typed.size() ? typed.plainNumber(field) : Double.NaN;
     }
 
     /** Whether it is a row of a sheet, which has one number whatever line breaks its cells have. */

@@ -11,6 +11,11 @@ public abstract class TypedCells extends AbstractList<String> {
     /** Whether a cell shows nothing. */
     public abstract boolean isBlank(int field);
 
+    /** The value of a {@link CellType#NUMBER}, without making its text. NaN for other cells, and for numbers that are not known so cheaply. */
+    public double plainNumber(int field) {
+        return Double.NaN;
+    }
+
     /** Whether a formula adds up cells above its own. */
     public abstract boolean hasSum();
 

@@ -2,7 +2,6 @@ package io.landfall.format.sheet;
 
 import io.landfall.contract.reading.Syntax;
 import io.landfall.format.record.Grid;
-import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -150,13 +149,7 @@ public final class Sheet {
 
     /** The same with 0 in the further rows of the numbers that are merged in some columns. */
     public Grid grid(int[] fieldOfColumn, long first, boolean mergesDown, List<Integer> mergedOnce) {
-        return taker -> {
-            SheetCursor rows = new SheetCursor(this, fieldOfColumn, first, mergesDown).countingOnce(mergedOnce);
-            while (rows.next()) {
-                if (!taker.take(new Row(rows.line(), rows.cells().withoutCopies()))) {
-                    return;
-                }
-            }
-        };
+        return taker ->
+                RowsAhead.read(new SheetCursor(this, fieldOfColumn, first, mergesDown).countingOnce(mergedOnce), taker);
     }
 }

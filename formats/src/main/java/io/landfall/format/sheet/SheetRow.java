@@ -78,6 +78,23 @@ final class SheetRow extends TypedCells {
 
     @Override
     public String get(int field) {
+        return text(field);
+    }
+
+    /** The fields whose texts were asked for. A reader probably wants the same of the next rows. */
+    int[] fieldsWithTexts() {
+        return IntStream.range(0, texts.length)
+                .filter(field -> texts[field] != null)
+                .toArray();
+    }
+
+    void makeTexts(int[] fields) {
+        for (int field : fields) {
+            text(field);
+        }
+    }
+
+    private String text(int field) {
         if (places[field] == 0) {
             return "";
         }
@@ -112,6 +129,11 @@ final class SheetRow extends TypedCells {
         // In UTF-8 every kind of space begins with one of these.
         return (first <= ' ' || first == 0xC2 || first >= 0xE2)
                 && Row.trimmed(get(field)).isEmpty();
+    }
+
+    @Override
+    public double plainNumber(int field) {
+        return type(field) == CellType.NUMBER ? StoredCell.plainNumber(data, places[field]) : Double.NaN;
     }
 
     @Override

@@ -32,6 +32,9 @@ final class StoredCell {
     private static final int MAX_OUTLINE = 7;
     private static final int MAX_INDENT = 63;
 
+    /** A double holds so many digits exactly. */
+    private static final int MAX_PLAIN_LENGTH = 15;
+
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final CellType[] TYPES = CellType.values();
 
@@ -82,6 +85,28 @@ final class StoredCell {
 
     static int flags(byte[] data, int at) {
         return data[at + 3];
+    }
+
+    /** The value of a number that has only a few digits, a minus and a point; otherwise NaN. */
+    static double plainNumber(byte[] data, int at) {
+        if (length(data, at) > MAX_PLAIN_LENGTH) {
+            return Double.NaN;
+        }
+        boolean isNegative = data[at + HEAD] == '-';
+        int end = end(data, at);
+        long digits = 0;
+        long divisor = 0;
+        for (int i = at + HEAD + (isNegative ? 1 : 0); i < end; i++) {
+            if (data[i] >= '0' && data[i] <= '9') {
+                digits = 10 * digits + data[i] - '0';
+                divisor *= 10;
+            } else if (data[i] == '.') {
+                divisor = 1;
+            } else {
+                return Double.NaN;
+            }
+        }
+        return (double) (isNegative ? -digits : digits) / (double) Math.max(1, divisor);
     }
 
     static String text(byte[] data, int at) {

@@ -20,6 +20,7 @@ import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +63,10 @@ final class Body {
     private final int time;
     private final Set<List<String>> repeatable = new HashSet<>();
     private final Set<String> lastWords = new HashSet<>();
+
+    /** The fields whose header has a cell that is no text, such as a year. */
+    private final BitSet typedNames = new BitSet();
+
     private final Map<Long, Row> rows = new HashMap<>();
     private final Deque<Row> last = new ArrayDeque<>();
     private Optional<Row> previous = Optional.empty();
@@ -85,6 +91,11 @@ final class Body {
                     repeatable.add(keys(row));
                     row.texts().forEach(text -> lastWords.add(text.toLowerCase(Locale.ROOT)));
                 });
+        for (Row names : frame.header()) {
+            IntStream.range(0, names.size())
+                    .filter(field -> !names.type(field).isWritten())
+                    .forEach(typedNames::set);
+        }
         grid.read(row -> {
             take(row);
             previous = Optional.of(row);
@@ -127,8 +138,7 @@ final class Body {
 
     private boolean isRepeatedHeader(Row row) throws UnreadableFileException {
         int end = row.extent() - 1;
-        if (!row.type(end).isWritten()
-                && frame.header().stream().allMatch(names -> names.type(end).isWritten())) {
+        if (!row.type(end).isWritten() && !typedNames.get(end)) {
             return false;
         }
         if (!lastWords.contains(row.text(end).toLowerCase(Locale.ROOT)) || (shape.width() == 1 && !shape.hasTypes())) {

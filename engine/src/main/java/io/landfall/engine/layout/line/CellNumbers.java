@@ -23,6 +23,10 @@ final class CellNumbers {
 
     /** NaN if the cell has no number. */
     double read(Row row, int field) {
+        double stored = row.plainNumber(field);
+        if (!Double.isNaN(stored)) {
+            return stored;
+        }
         String text = row.text(field);
         boolean isTyped = row.type(field) == CellType.NUMBER;
         double plain = plain(text, isTyped);

@@ -29,6 +29,9 @@ import java.util.regex.Pattern;
 /** How the values of a declared column are written in one file. */
 final class ColumnEvidence {
     private static final int MAX_MISSING_WORDS = 20;
+
+    /** The integers that a double holds exactly. */
+    private static final ColumnType.Decimal WHOLE = new ColumnType.Decimal(15, 0);
     /** What a spreadsheet makes of a long code. */
     private static final Pattern ROUNDED_CODE = Pattern.compile("\\d[.,]\\d+E\\+\\d\\d");
 
@@ -47,6 +50,12 @@ final class ColumnEvidence {
     private final boolean keepsRows;
     private final boolean isOfTimes;
     private final boolean isExact;
+
+    /** The steps of an exact type in 1, and the number of steps below which a cell surely fits it. */
+    private final double steps;
+
+    private final double maxSteps;
+
     private String previous = "";
     private Fit previousFit = Fit.NOTHING;
     private String other = "";
@@ -80,6 +89,10 @@ final class ColumnEvidence {
         this.declared = terms.declared().apply(column);
         this.isLenient = isLenient;
         this.isExact = column.type() instanceof ColumnType.Int64 || column.type() instanceof ColumnType.Decimal;
+        ColumnType.Decimal exact = column.type() instanceof ColumnType.Decimal decimal ? decimal : WHOLE;
+        boolean readsCells = exact.scale() == 0 || contract.csv().decimalSeparator() == '.';
+        this.steps = Math.pow(10, exact.scale());
+        this.maxSteps = readsCells ? Math.pow(10, Math.min(exact.precision(), WHOLE.precision())) : 0;
         this.isOfTimes = CellKind.of(column.type()) == CellKind.TIME;
         this.firstType = OpenTypes.hasNoType(contract, column)
                 ? Optional.of(
@@ -97,7 +110,7 @@ final class ColumnEvidence {
         if (type.isWritten() || (type.isNumber() && isOfTimes)) {
             return add(field < row.size() ? row.cells().get(field) : "");
         }
-        if (type.isNumber() && isExact && !declared.test(row.text(field))) {
+        if (type.isNumber() && isExact && !surelyFits(row.plainNumber(field)) && !declared.test(row.text(field))) {
             WrittenNumber.of(row.text(field)).ifPresent(wider::addCell);
         } else if (type == CellType.TIMESTAMP && column.type() instanceof ColumnType.Date && !hasClock) {
             WrittenTime.of(row.text(field)).ifPresent(this::addClock);
@@ -109,6 +122,11 @@ final class ColumnEvidence {
         return (isOfTimes ? type.isTime() : type.isNumber() || column.type() instanceof ColumnType.Bool)
                 ? Fit.VALUE
                 : Fit.ODD;
+    }
+
+    private boolean surelyFits(double number) {
+        double whole = Math.rint(number * steps);
+        return Math.abs(whole) < maxSteps && whole / steps == number;
     }
 
     private Fit add(String cell) {
@@ -158,8 +176,11 @@ final class ColumnEvidence {
     }
 
     private void addText(String cell, String text) {
-        isPadded |= isLenient && Row.trimmed(cell).length() < cell.length();
-        if (text.length() < Row.trimmed(cell).length()) {
+        int trimmed = text.length() == cell.length()
+                ? cell.length()
+                : Row.trimmed(cell).length();
+        isPadded |= isLenient && trimmed < cell.length();
+        if (text.length() < trimmed) {
             addOther(cell);
         }
         if (roundedCode.isEmpty()

@@ -19,6 +19,7 @@ public final class TypedEvidence {
     private final Set<CellType> types = EnumSet.noneOf(CellType.class);
     private final IntSummaryStatistics years = new IntSummaryStatistics();
     private final IntSummaryStatistics serialYears = new IntSummaryStatistics();
+    private CellType previous = CellType.UNKNOWN;
     private long dates;
 
     /** Adds a cell. */
@@ -26,7 +27,10 @@ public final class TypedEvidence {
         if (type == CellType.UNKNOWN) {
             return;
         }
-        types.add(type);
+        if (type != previous) {
+            types.add(type);
+            previous = type;
+        }
         if ((type == CellType.DATE || type == CellType.TIMESTAMP) && (++dates < EXAMINED || dates % EXAMINED == 0)) {
             years.accept(Integer.parseInt(row.text(field), 0, 4, 10));
         }
