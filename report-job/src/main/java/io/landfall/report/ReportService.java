@@ -83,8 +83,11 @@ public final class ReportService {
                 startUpgradeNotes(settings.uri(Setting.HDFS));
             }
             Runnable wake = () -> {
-                job.printer().ifPresent(WarmUpReport::startPrinter);
-                warmUp.startSpark();
+                if (!spark.isLoaded()) {
+                    HeapReserve.make();
+                    warmUp.startSpark();
+                }
+                WarmUpReport.startDocuments(job.printer());
             };
             marks.ifPresent(new SparkAtRest(spark, service, wake, contracts, settings.text(Setting.KAFKA))::start);
             // After Spark's start, so that a stop does not wait for it.

@@ -74,10 +74,11 @@ final class SparkAtRest {
             while (!spark.isLoaded()) {
                 if (files.datasets(INTERVAL).stream().anyMatch(this::hasReports)) {
                     LOG.info("a file has arrived; starting Spark");
-                    wake.run();
-                    service.idleAgain();
+                    break;
                 }
             }
+            wake.run();
+            service.idleAgain();
             marks.clear(); // closing the consumer takes a while
         }
     }

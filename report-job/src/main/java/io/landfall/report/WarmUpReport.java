@@ -11,6 +11,9 @@ import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.internal.runtime.Daemons;
+import io.landfall.report.chart.ChartPicture;
+import io.landfall.report.document.CategoryChart;
+import io.landfall.report.document.SeriesColor;
 import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.pdf.LibreOffice;
 import io.landfall.report.query.Extent;
@@ -21,9 +24,11 @@ import io.landfall.report.template.WordReport;
 import io.landfall.report.xlsx.WorkbookReport;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.hadoop.fs.FileSystem;
@@ -36,6 +41,7 @@ import org.slf4j.LoggerFactory;
 final class WarmUpReport {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUpReport.class);
     private static final String FORM = "recording-summary";
+    private static final int CHART_POINTS = 100;
 
     private final SharedSparkSession spark;
     private final URI root;
@@ -57,11 +63,18 @@ final class WarmUpReport {
         }
     }
 
-    /** Starts LibreOffice in the background, since Spark's start leaves a core free. */
-    static void startPrinter(LibreOffice printer) {
-        Daemons.start("printer", () -> {
+    /** Draws a chart and starts LibreOffice in the background, since the first queries leave a core free. */
+    static void startDocuments(Optional<LibreOffice> printer) {
+        Daemons.start("documents", () -> {
+            CategoryChart.Series series =
+                    new CategoryChart.Series("a", SeriesColor.CALM, List.of(Optional.of(BigDecimal.ONE)));
+            CategoryChart chart =
+                    new CategoryChart("", "", "a", CategoryChart.Shape.LINES, List.of("a"), List.of(series));
+            ChartPicture.png(List.of(chart), CHART_POINTS, CHART_POINTS, Locale.ENGLISH);
             try {
-                printer.prepare();
+                if (printer.isPresent()) {
+                    printer.get().prepare();
+                }
             } catch (IOException e) {
                 LOG.warn("the first PDF will take longer: {}", e.toString());
             }

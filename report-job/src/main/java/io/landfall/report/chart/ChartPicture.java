@@ -33,7 +33,7 @@ public final class ChartPicture {
         BufferedImage image = new BufferedImage(
                 (int) Math.round(width * DOTS_A_POINT),
                 (int) Math.round(height * DOTS_A_POINT),
-                BufferedImage.TYPE_INT_RGB);
+                BufferedImage.TYPE_3BYTE_BGR); // the encoder reads bytes faster than packed pixels
         Graphics2D surface = image.createGraphics();
         surface.setColor(Color.WHITE);
         surface.fillRect(0, 0, image.getWidth(), image.getHeight());

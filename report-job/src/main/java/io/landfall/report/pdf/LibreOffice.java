@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,9 @@ public final class LibreOffice implements AutoCloseable {
     private static final Duration LONGEST = Duration.ofMinutes(2);
     private static final List<String> NAMES = List.of("soffice", "libreoffice");
     private static final Path ON_MACOS = Path.of("/Applications/LibreOffice.app/Contents/MacOS/soffice");
+
+    /** LibreOffice copies each picture several times. With small pages, the kernel takes a third of a PDF's time. */
+    private static final String LARGE_PAGES = "glibc.malloc.hugetlb=1";
 
     private final Path program;
 
@@ -93,6 +97,7 @@ public final class LibreOffice implements AutoCloseable {
             ProcessBuilder command = command("--convert-to", filter, "--outdir", results.toString(), copy.toString())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile());
+            command.environment().putIfAbsent("GLIBC_TUNABLES", LARGE_PAGES);
             if (ending.equals("xlsx")) {
                 command.environment().put("LC_ALL", language.equals("ru") ? "ru_RU.UTF-8" : "en_US.UTF-8");
             }
@@ -107,12 +112,11 @@ public final class LibreOffice implements AutoCloseable {
         }
     }
 
-    /** Starts it without a document, so that the first one finds its settings made and its libraries in memory. */
+    /** Prints one letter unless it has run, so that the first document finds its settings made and its libraries in memory. */
     public synchronized void prepare() throws IOException {
-        await(command("--terminate_after_init")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start());
+        if (profile == null) {
+            convert("{\\rtf1 a}".getBytes(StandardCharsets.US_ASCII), "rtf", "pdf:writer_pdf_Export", "en");
+        }
     }
 
     private ProcessBuilder command(String... arguments) throws IOException {

@@ -12,7 +12,6 @@ import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.ledger.OtherDatasets;
 import io.landfall.report.plan.PlanResult;
-import io.landfall.report.spark.FastDays;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -39,9 +38,7 @@ import org.apache.spark.sql.SparkSession;
  */
 public final class FormQueries implements Results {
     private static final int MOST_ROWS = 20_000;
-    private static final int BATCH_ROWS = 16_384;
     private static final int MOST_KEPT_COLUMNS = 30;
-    private static final long FEW_ROWS = 500_000;
     private static final String BEFORE = "SELECT * FROM (\n";
 
     private final SparkSession spark;
@@ -68,27 +65,8 @@ public final class FormQueries implements Results {
 
     /** The same for a revision, with the sentences that say what has moved. */
     public FormQueries(SparkSession shared, Path root, ReportSource source, List<Message> moved) {
-        this.spark = shared.newSession();
-        // With a class loader of its own, each session would compile all generated code again.
-        spark.conf().set("spark.sql.artifact.isolation.enabled", false);
-        spark.conf().set("spark.sql.ui.explainMode", "simple");
-        if (source.sealed().stream()
-                        .mapToLong(file -> file.entry().rows().stored())
-                        .sum()
-                < FEW_ROWS) {
-            // Compiling the plans of few rows takes longer than running them.
-            spark.conf().set("spark.sql.codegen.wholeStage", false);
-            spark.conf().set("spark.sql.adaptive.enabled", false);
-            spark.conf().set("spark.sql.shuffle.partitions", 1);
-        }
-        // The ledger names each file; a job that looks for them would take longer than most queries.
-        spark.conf().set("spark.sql.sources.parallelPartitionDiscovery.threshold", Integer.MAX_VALUE);
-        // Thousands of small files are no reason for thousands of tasks.
-        spark.conf().set("spark.sql.files.openCostInBytes", 0);
-        // One task for each core: with three tasks on two cores, one core is idle at the end.
-        spark.conf().set("spark.sql.files.maxPartitionBytes", "1g");
-        spark.conf().set("spark.sql.parquet.columnarReaderBatchSize", BATCH_ROWS);
-        FastDays.in(spark);
+        this.spark = QuerySession.open(shared, source.sealed());
+        QuerySession.willRead(spark, source.contract(), source.contenders());
         this.source = source;
         this.tables = new ReportTables(spark, root, source, moved);
         source.form().file().options().forEach((name, option) -> options.put(name, option(name, option)));

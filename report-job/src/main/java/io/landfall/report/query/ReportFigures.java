@@ -115,6 +115,7 @@ final class ReportFigures implements FigureSource {
             List<String> columns,
             boolean areChosen) {
         List<SourceFile> read = LedgerKeys.contenders(files, contract, chosen);
+        QuerySession.willRead(spark, contract, read);
         StoredRows rows = !read.isEmpty() && read.equals(source.contenders())
                 ? stored.get()
                 : new StoredRows(spark, root, contract, SourceFile.entries(read));

@@ -1,5 +1,6 @@
 package io.landfall.report.spark;
 
+import io.landfall.contract.internal.runtime.Daemons;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -49,6 +50,12 @@ public final class SharedSparkSession implements AutoCloseable {
         // One report has more generated classes than the 100 that Spark keeps.
         configuration.setIfMissing("spark.sql.codegen.cache.maxEntries", "1000");
         configuration.setIfMissing("spark.sql.shuffle.partitions", FEW_PARTITIONS);
+        // It takes a stack trace for each column expression, only to name our line in an error.
+        configuration.setIfMissing("spark.sql.dataFrameQueryContext.enabled", "false");
+        // Each sort, join and aggregation clears a page of its own, by default of 16 MB. A task may have 8,192 pages.
+        if (effective.startsWith("local")) {
+            configuration.setIfMissing("spark.buffer.pageSize", "1m");
+        }
         // Otherwise Spark makes this folder wherever a person calls it.
         configuration.setIfMissing(
                 "spark.sql.warehouse.dir",
@@ -75,6 +82,8 @@ public final class SharedSparkSession implements AutoCloseable {
         SparkConf configuration = started == null ? configuration() : started;
         started = configuration;
         if (!isRunning()) {
+            // The session needs Scala's reflection, whose start takes as long as that of the context.
+            Daemons.start("reflection", () -> scala.reflect.runtime.package$.MODULE$.universe());
             SparkContext.getOrCreate(configuration);
         }
         SparkSession session = SparkSession.builder().config(configuration).getOrCreate();

@@ -14,8 +14,6 @@ public final class TestSpark {
         System.setProperty("spark.sql.leafNodeDefaultParallelism", "1");
         // Each sort, join and aggregation clears a page of its own, by default of 16 MB.
         System.setProperty("spark.buffer.pageSize", "256k");
-        // It takes a stack trace for each column expression, only to name our line in an error.
-        System.setProperty("spark.sql.dataFrameQueryContext.enabled", "false");
         return new SharedSparkSession("local[2]", 0);
     }
 }

@@ -20,6 +20,15 @@ final class ServiceProcesses {
     /** The consumer group that the bot reads events as. */
     private static final String BOT_GROUP = "landfall-bot";
 
+    /** Planning calls thousands of Spark's methods too rarely to repay their compilation. The rows of a large report pass these counts at once. */
+    private static final List<String> FEWER_COMPILATIONS = List.of(
+            "-XX:Tier3InvocationThreshold=2000",
+            "-XX:Tier3MinInvocationThreshold=1000",
+            "-XX:Tier3CompileThreshold=10000",
+            "-XX:Tier4InvocationThreshold=150000",
+            "-XX:Tier4CompileThreshold=300000",
+            "-XX:Tier4BackEdgeThreshold=300000");
+
     private final LocalSettings settings;
     private final JsonHttpClient http;
     private final ProcessDefaults defaults;
@@ -39,6 +48,7 @@ final class ServiceProcesses {
                 .main("io.landfall.report.ReportService")
                 // Unlike the parallel collector, the serial one returns memory after a report.
                 .jvm(ProcessDefaults.COPIER)
+                .jvm(FEWER_COMPILATIONS)
                 .jvm(defaults.onlyRowsOptimised())
                 .jvm("@" + settings.home().jdkOpenings("report"))
                 .jvm("@" + settings.home().sparkMetrics())
