@@ -2,12 +2,14 @@ package io.landfall.bench.light;
 
 import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.internal.disk.FolderTree;
+import io.landfall.contract.internal.rest.RestMarks;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.settings.Setting;
 import io.landfall.local.process.ClassArchives;
 import io.landfall.local.process.FreePorts;
 import io.landfall.local.process.ProcessTable;
 import io.landfall.local.process.Program;
+import io.landfall.local.process.RunningProcess;
 import io.landfall.local.system.Home;
 import io.landfall.local.system.LandfallSystem;
 import java.io.IOException;
@@ -19,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** An installation of any release, run by its own script on free ports and with new data. Closing it ends its processes. */
@@ -26,10 +30,17 @@ final class FreshSystem implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
     private static final String DATASET = "climate-daily";
     private static final String SAMPLE = "weather.csv";
+    private static final String REPORT = "report";
+    private static final Pattern YEAR = Pattern.compile("(?<=,)\\d{4}(?=-)");
+    private static final Pattern PAUSE = Pattern.compile("after a pause of ([0-9.]+) s");
+
+    /** For the work that follows a start. */
+    private static final Duration CALM = Duration.ofSeconds(8);
 
     private final Home home;
     private final Path var;
     private final Map<String, String> environment = new TreeMap<>(System.getenv());
+    private int yearsBack;
 
     FreshSystem(Home home, Path var) throws IOException {
         this.home = home;
@@ -57,12 +68,27 @@ final class FreshSystem implements AutoCloseable {
     /** Runs a verb, and returns its seconds. */
     double run(String... words) throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        Program.run(
+        output(words);
+        return (System.nanoTime() - begin) / 1e9;
+    }
+
+    private List<String> output(String... words) throws IOException, InterruptedException {
+        return Program.run(
                 Stream.concat(Stream.of(home.root().resolve("landfall").toString()), Stream.of(words))
                         .toList(),
                 environment,
                 TIMEOUT);
-        return (System.nanoTime() - begin) / 1e9;
+    }
+
+    /** Redeploys the job, and returns the seconds of the pause that the command reports. */
+    double redeployPause() throws IOException, InterruptedException {
+        Thread.sleep(CALM.toMillis());
+        String output = String.join("\n", output("redeploy"));
+        Matcher pause = PAUSE.matcher(output);
+        if (!pause.find()) {
+            throw new IOException("redeploy reported no pause: " + output);
+        }
+        return Double.parseDouble(pause.group(1));
     }
 
     /** Drops the smallest sample, and returns the seconds until its PDF is in the outbox. */
@@ -70,9 +96,41 @@ final class FreshSystem implements AutoCloseable {
         return pdf(SAMPLE, sample());
     }
 
-    /** The same with the rows of a century earlier, which repeat none that are stored. */
-    double laterPdf() throws IOException, InterruptedException {
-        return pdf("century.csv", sample().replaceAll(",20(\\d\\d-)", ",19$1"));
+    /** The same while the report service rests. Each file has four earlier years, so it repeats no stored row. */
+    double pdfAfterRest() throws IOException, InterruptedException {
+        putReportsToRest();
+        yearsBack += 4;
+        return pdf(
+                "earlier-" + yearsBack + ".csv",
+                YEAR.matcher(sample())
+                        .replaceAll(year -> Integer.toString(Integer.parseInt(year.group()) - yearsBack)));
+    }
+
+    /** Asks the supervisor as the service would after its quiet time. The service removes the marks until then, so it is killed. */
+    private void putReportsToRest() throws IOException, InterruptedException {
+        ProcessTable table = table(var);
+        RunningProcess awake = table.find(REPORT).orElseThrow();
+        RestMarks marks = table.marks(REPORT);
+        long begin = System.nanoTime();
+        while (!marks.isResting()) {
+            marks.markIdle();
+            pause(begin, 10, "no rest");
+        }
+        table.killForRestart(awake);
+        while (marks.isIdle() || !table.isReady(REPORT)) {
+            pause(begin, 100, "no report service");
+        }
+        Thread.sleep(CALM.toMillis());
+        if (!marks.isResting()) {
+            throw new IOException("the report service has started Spark too early; measure again");
+        }
+    }
+
+    private void pause(long begin, int millis, String missing) throws IOException, InterruptedException {
+        if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
+            throw new IOException(missing + " after " + TIMEOUT.toMinutes() + " minutes; see " + var.resolve("logs"));
+        }
+        TimeUnit.MILLISECONDS.sleep(millis);
     }
 
     private String sample() throws IOException {
@@ -86,12 +144,11 @@ final class FreshSystem implements AutoCloseable {
         Files.writeString(
                 Files.createDirectories(var.resolve("inbox").resolve(DATASET)).resolve(name), rows);
         while (known.containsAll(names(outbox, ".pdf"))) {
-            if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
-                throw new IOException("no PDF after " + TIMEOUT.toMinutes() + " minutes; see " + var.resolve("logs"));
-            }
-            TimeUnit.MILLISECONDS.sleep(100);
+            pause(begin, 100, "no PDF");
         }
-        return (System.nanoTime() - begin) / 1e9;
+        double seconds = (System.nanoTime() - begin) / 1e9;
+        TimeUnit.SECONDS.sleep(3); // the report is still recorded and announced
+        return seconds;
     }
 
     /** What each of its processes uses, by name and id. */

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +32,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Measures ./landfall up with new data, and the time from a small file to its PDF. After the demo and a quiet time it measures"
-                    + " idle memory, CPU and HDFS edits, and then the time to a PDF again. A run takes about 25 minutes.",
+                    + " idle memory, CPU and HDFS edits. A run takes about 25 minutes.",
             "Ctrl-C ends all processes."
         })
 public final class LightCommand implements Callable<Integer> {
@@ -83,6 +82,14 @@ public final class LightCommand implements Callable<Integer> {
     @Option(names = "--cloud", description = "Measures only the requests to a cloud folder, in about ten minutes.")
     private boolean onlyCloud;
 
+    @Option(
+            names = "--cold",
+            paramLabel = "pdf|redeploy",
+            split = ",",
+            description =
+                    "Measures only a PDF after a rest, the pause of a redeploy, or both, in about two minutes a turn. The limits are those for 1.2.")
+    private List<String> cold = new ArrayList<>();
+
     /** Measures the tree below this home. */
     public LightCommand(Home home, Terminal terminal) {
         this.home = home;
@@ -103,7 +110,8 @@ public final class LightCommand implements Callable<Integer> {
                 folder,
                 "bench",
                 () -> Measurement.of(() -> end(data), terminal, () -> {
-                    measure(homes, data);
+                    LightTable table = cold.isEmpty() ? measure(homes, data) : measureCold(homes, data);
+                    table.lines().forEach(terminal::say);
                     FolderTree.remove(data);
                     return 0;
                 }));
@@ -113,7 +121,10 @@ public final class LightCommand implements Callable<Integer> {
         if (runs < 1 || measuredSeconds < 1 || demos < 0 || quietSeconds < 0) {
             throw Refusal.wrongInput("--runs and --measure must be at least 1, --demos and --quiet at least 0");
         }
-        if (demos > 0 && !Files.exists(Path.of("/proc/self/smaps_rollup"))) {
+        if (!List.of("pdf", "redeploy").containsAll(cold) || (!cold.isEmpty() && (idle || onlyCloud))) {
+            throw Refusal.wrongInput("--cold takes pdf, redeploy or both, and does not go with --idle or --cloud");
+        }
+        if (cold.isEmpty() && demos > 0 && !Files.exists(Path.of("/proc/self/smaps_rollup"))) {
             throw Refusal.broken("idle memory is measured only on Linux; use --demos 0");
         }
         if (!idle && !onlyCloud && Program.find("soffice", "libreoffice").isEmpty()) {
@@ -134,7 +145,7 @@ public final class LightCommand implements Callable<Integer> {
         CloudRequests.end(data);
     }
 
-    private void measure(List<Home> homes, Path data) throws Exception {
+    private LightTable measure(List<Home> homes, Path data) throws Exception {
         LightTable table = new LightTable();
         for (int run = 0; run < runs; run++) {
             if (onlyCloud) {
@@ -156,16 +167,35 @@ public final class LightCommand implements Callable<Integer> {
                 announce("The quiet time begins", quietSeconds);
                 spendQuietTime(homes, data, table);
                 measureIdle(turns);
-                if (!idle) {
-                    measureLaterPdf(turns);
-                }
             }
             end(data);
             for (int index = 0; index < turns.size(); index++) {
                 table.add(index, turns.get(index).figures());
             }
         }
-        table.lines().forEach(terminal::say);
+        return table;
+    }
+
+    /** Both systems keep running; one is idle while the other is measured. */
+    private LightTable measureCold(List<Home> homes, Path data) throws IOException, InterruptedException {
+        List<FreshSystem> systems = new ArrayList<>();
+        for (Home each : homes) {
+            systems.add(startWithArchives(each, data.resolve(Integer.toString(systems.size())))
+                    .system());
+        }
+        LightTable table = new LightTable();
+        for (String what : cold) {
+            for (int turn = 0; turn < runs * systems.size(); turn++) {
+                int index = turn % systems.size();
+                Map<String, Double> figure = what.equals("pdf")
+                        ? Map.of(LightTable.LATER_PDF, systems.get(index).pdfAfterRest())
+                        : Map.of(LightTable.PAUSE, systems.get(index).redeployPause());
+                terminal.say(homes.get(index).root() + ": " + LightTable.line(figure));
+                table.add(index, figure);
+            }
+        }
+        end(data);
+        return table;
     }
 
     /** The cloud's systems use the quiet time of the others. Their failure must not cost the other figures. */
@@ -228,18 +258,6 @@ public final class LightCommand implements Callable<Integer> {
             terminal.say("  " + LightTable.line(figures));
             turns.get(index).figures().putAll(figures);
         }
-    }
-
-    /** Ends the other system before, since that had the machine for itself, too. */
-    private static void measureLaterPdf(List<Turn> turns) throws IOException, InterruptedException {
-        for (Turn other : turns.subList(1, turns.size())) {
-            other.system().close();
-            other.figures()
-                    .put(
-                            LightTable.LATER_PDF,
-                            Objects.requireNonNull(other.figures().get(FIRST_PDF)));
-        }
-        turns.get(0).figures().put(LightTable.LATER_PDF, turns.get(0).system().laterPdf());
     }
 
     private void announce(String what, int seconds) {

@@ -14,11 +14,12 @@ final class LightTable {
     static final String MEMORY = "idle memory (PSS), MB";
     static final String CPU = "idle CPU, % of a core";
     static final String EDITS = "idle HDFS edits an hour";
-    static final String LATER_PDF = "PDF after quiet beside first, s";
+    static final String LATER_PDF = "PDF after a rest, s";
+    static final String PAUSE = "pause of a redeploy, s";
 
-    /** The largest ratios to release 1.1. */
+    /** The largest ratios to release 1.1, and for the last two to 1.2. */
     private static final Map<String, Double> LIMITS =
-            Map.of(CloudRequests.REQUESTS, 0.1, MEMORY, 0.7, CPU, 0.4, EDITS, 0.05, LATER_PDF, 1.0);
+            Map.of(CloudRequests.REQUESTS, 0.1, MEMORY, 0.7, CPU, 0.4, EDITS, 0.05, LATER_PDF, 0.7, PAUSE, 0.7);
 
     private final Map<String, Map<Integer, List<Double>>> figures = new LinkedHashMap<>();
 
