@@ -25,10 +25,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** The figures of a report's plan, from PostgreSQL, which answers faster than a report is made. */
-public record PlanPreview(PlanTable table, List<Message> warnings) {
+public record PlanPreview(PlanTable table, List<String> choices, List<Message> warnings) {
     /** The rows of a query that a document can show. */
     public static final int MAX_LINES = 20_000;
 
+    private static final int MAX_OFFERED = 500;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** Calculates a checked plan for fixed days, as long as the browser waits; empty if there are no rows. */
@@ -49,9 +50,14 @@ public record PlanPreview(PlanTable table, List<Message> warnings) {
                 if (rows.isEmpty()) {
                     return Optional.empty();
                 }
-                PlanTable table = PlanTable.of(
-                        plan, contract, figures, new PublishedFigures(queries, contract, days, Optional.empty()));
-                if (table.groups().isEmpty() && table.choices().isEmpty()) {
+                PublishedFigures source = new PublishedFigures(queries, contract, days, Optional.empty());
+                PlanTable table = PlanTable.of(plan, contract, figures, source);
+                List<String> choices = plan.filter()
+                        .map(ReportPlan.Filter::column)
+                        .filter(column -> !column.equals(ReportPlan.LINE))
+                        .map(column -> source.values(column, MAX_OFFERED))
+                        .orElse(table.choices());
+                if (table.groups().isEmpty() && choices.isEmpty()) {
                     return Optional.empty();
                 }
                 List<Message> warnings = warnings(plan.withSendersOf(contract), contract, table);
@@ -60,7 +66,7 @@ public record PlanPreview(PlanTable table, List<Message> warnings) {
                         .distinct()
                         .toList();
                 warnings.addAll(remarks.on(rows.get(), Optional.empty(), days, columns));
-                return Optional.of(new PlanPreview(table, warnings));
+                return Optional.of(new PlanPreview(table, choices, warnings));
             }
         }
     }

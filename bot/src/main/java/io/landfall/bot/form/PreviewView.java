@@ -27,7 +27,6 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
 
     private static final int MAX_POINTS = 400;
     private static final int MAX_PERIODS = 60;
-    private static final int MAX_OFFERED = 500;
 
     /** A row of the table, with its class in the style sheet. */
     public record Shown(String kind, String name, List<String> figures) {}
@@ -64,10 +63,7 @@ public record PreviewView(DatasetContract contract, ReportPlan plan, PlanPreview
 
     /** What the filter offers. */
     public List<String> choices() {
-        return table().choices().stream()
-                .filter(value -> !value.isEmpty())
-                .limit(MAX_OFFERED)
-                .toList();
+        return preview.choices().stream().filter(value -> !value.isEmpty()).toList();
     }
 
     private PlanTable table() {

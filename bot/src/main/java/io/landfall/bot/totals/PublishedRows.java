@@ -121,6 +121,11 @@ record PublishedRows(
     }
 
     @Override
+    public String literal(String hex) {
+        return "convert_from(decode('" + hex + "', 'hex'), 'UTF8')";
+    }
+
+    @Override
     public String exact(String column) {
         return published.number(column).orElse("NULL::numeric");
     }

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.bot.TestDatabase;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.figure.DatasetRows;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureSource;
 import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.jdbc.Queries;
+import io.landfall.contract.internal.plan.PlanFigures;
+import io.landfall.contract.internal.plan.PlanTable;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.servers.RandomFigures;
 import java.lang.reflect.Proxy;
@@ -24,6 +27,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -308,23 +312,89 @@ class PublishedFiguresTest {
             sql("INSERT INTO landfall._versions (_file, as_of, complete) VALUES (%1$s, '2026-03-%1$s', true)"
                     .formatted(day));
         }
-        DatasetRows rows = PublishedRows.of(new Queries(connection), contracts.get(0), Optional.empty());
-        List<Object> returned = new ArrayList<>();
-        DatasetRows watched = (DatasetRows) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {DatasetRows.class}, (proxy, method, arguments) -> {
-                    Object result = method.invoke(rows, arguments);
-                    if (result instanceof List<?> selected) {
-                        returned.addAll(selected);
-                    }
-                    return result;
-                });
         List<Figure> sum = List.of(Figure.parse("SUM([n])", contracts.get(0), List.of()));
 
-        assertThat(FigureTable.read(sum, List.of("item"), watched, MARCH, any -> rows)
-                        .by(List.of("item")))
+        assertThat(withRoomFor(cells).read(sum, List.of("item")).by(List.of("item")))
                 .hasSize(3)
                 .allMatch(line -> line.values().equals(List.of(Value.of(new BigDecimal(total)))));
-        assertThat(returned).hasSize(cells);
+    }
+
+    /** Each of 30 shops has the orders 1 to 100, on the day of its number. An order's amount is its number, and even ones are tea. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            item;    ref;     false; 7-1 8-3 9-2; jam 4, tea 2
+            item;    ref;     true;  7-1 8-3 9-2; tea 76498, jam 74996
+            ref;     ref;     false; 7-1 it's;    7-1 1
+            item;    item;    true;  jam;         tea 76500
+            ref;     note;    false; ёж's;        7-99 99
+            item;    _sender; false; S1 S2;       tea 5100, jam 5000
+            item;    _sender; true;  S1 S2;       tea 71400, jam 70000
+            item;    _sender; true;  S31;         tea 76500, jam 75000
+            """)
+    void aFilterMakesFewCellsOfManyValues(String group, String column, boolean excludes, String values, String lines)
+            throws SQLException {
+        dataset(
+                "sales",
+                "day date, item text, ref text, note text, n int8",
+                "{property: landfall.overview, value: {sums: [n]}}");
+        for (int shop = 1; shop <= 30; shop++) {
+            store("sales", "S" + shop, """
+                    SELECT DATE '2026-03-%1$s', ('{tea,jam}'::text[])[1 + mod(n, 2)], '%1$s-' || n,
+                           CASE WHEN %1$s = 7 AND n = 99 THEN 'ёж''s' END, n FROM generate_series(1, 100) n""".formatted(shop));
+        }
+        ReportPlan.Filter filter = new ReportPlan.Filter(column, excludes, List.of(values.split(" ", -1)));
+
+        assertThat(built(List.of(group), Optional.of(filter), 5)).isEqualTo(lines);
+    }
+
+    /** All 20 shops have 1 of jam and of tea on 1 March. On the next day, 15 of them have 10 of tea and no jam. */
+    @ParameterizedTest
+    @CsvSource({"additions,last", "snapshots,sums"})
+    void sendersWithTheSameTimesShareTheCellsOfTheirLastValues(String series, String summary) throws SQLException {
+        dataset(
+                "stock",
+                "day date, item text, n int8",
+                "{property: landfall.series, value: " + series + "}",
+                "{property: landfall.overview, value: {" + summary + ": [n]}}");
+        for (int i = 0; i < 35; i++) {
+            String day = i < 20 ? "DATE '2026-03-01'" : "DATE '2026-03-02'";
+            String stock = i < 20 ? "unnest('{jam,tea}'::text[]), 1" : "'tea', 10";
+            store("stock", "S" + i % 20, "SELECT " + day + ", " + stock);
+            sql("INSERT INTO landfall._versions (_file, as_of, complete) VALUES (%s, %s, true)".formatted(files, day));
+        }
+
+        assertThat(built(List.of("item"), Optional.empty(), 20)).isEqualTo("tea 155, jam 5");
+        assertThat(built(List.of("item", "_day"), Optional.empty(), 35)).isEqualTo("tea 155, jam 5");
+        assertThat(built(List.of("_day", "item"), Optional.empty(), 35)).isEqualTo("2026-03-01 40, 2026-03-02 150");
+        assertThat(built(List.of("item"), Optional.of(new ReportPlan.Filter("item", false, List.of("jam"))), 20))
+                .isEqualTo("jam 5");
+        assertThat(built(List.of("item"), Optional.of(new ReportPlan.Filter("_sender", true, List.of("S0"))), 20))
+                .isEqualTo("tea 145, jam 5");
+    }
+
+    /** The groups of a built report with the total of {@code n}. */
+    private String built(List<String> groups, Optional<ReportPlan.Filter> filter, int cells) {
+        DatasetContract contract = contracts.get(0);
+        List<ReportPlan.Figure> sum = List.of(new ReportPlan.Figure(ReportPlan.Aggregate.SUM, "n"));
+        ReportPlan plan = new ReportPlan("Totals", "en", groups, sum, ReportPlan.Chart.NONE, filter, Optional.empty());
+        return PlanTable.of(plan, contract, PlanFigures.of(plan, contract, List.of()), withRoomFor(cells))
+                .groups()
+                .stream()
+                .map(row -> row.key() + " " + shown(row.values().get(0)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** A result with more cells seems too large for any heap. */
+    private FigureSource withRoomFor(int cells) {
+        DatasetRows rows = PublishedRows.of(new Queries(connection), contracts.get(0), Optional.empty());
+        DatasetRows limited = (DatasetRows) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DatasetRows.class}, (proxy, method, arguments) -> {
+                    Object result = method.invoke(rows, arguments);
+                    return result instanceof List<?> selected && selected.size() > cells
+                            ? Collections.nCopies(Integer.MAX_VALUE, selected.get(0))
+                            : result;
+                });
+        return (figures, groups, filter) -> FigureTable.read(figures, groups, filter, limited, MARCH, any -> rows);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.landfall.report.query;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.figure.DatasetRows;
 import io.landfall.contract.internal.figure.Figure;
 import io.landfall.contract.internal.figure.FigureSource;
@@ -48,7 +49,8 @@ final class ReportFigures implements FigureSource {
     }
 
     @Override
-    public synchronized FigureTable read(List<Figure> figures, List<String> groups) {
+    public synchronized FigureTable read(
+            List<Figure> figures, List<String> groups, Optional<ReportPlan.Filter> filter) {
         List<String> columns = columns(figures, source.contract());
         ReportRemarks own = new ReportRemarks(source, columns);
         own.refuseOtherScales();
@@ -63,7 +65,7 @@ final class ReportFigures implements FigureSource {
                 chosen,
                 columns,
                 source.extent().files().isPresent());
-        return FigureTable.read(figures, groups, rows, days, other -> other(other, columns(figures, other)));
+        return FigureTable.read(figures, groups, filter, rows, days, other -> other(other, columns(figures, other)));
     }
 
     void use(OtherDatasets datasets) {

@@ -119,6 +119,11 @@ final class SparkRows implements DatasetRows {
     }
 
     @Override
+    public String literal(String hex) {
+        return "CAST(X'" + hex + "' AS STRING)";
+    }
+
+    @Override
     public String exact(String column) {
         DataType stored = type(rows, column).orElse(null);
         if (stored instanceof DecimalType) {

@@ -13,11 +13,14 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +36,11 @@ final class CellQuery {
     private static final String NO_TIME = "CAST(NULL AS TIMESTAMP)";
 
     private final DatasetRows rows;
-    private final List<RowTerm> keys;
+    private final List<Aggregate> aggregates;
+
+    /** The SQL of each key. */
+    private final Map<RowTerm, String> keys = new LinkedHashMap<>();
+
     private final List<Input> inputs;
 
     /** What the database calculates for an aggregate. Aggregates that differ only in their conditions share it. */
@@ -50,17 +57,19 @@ final class CellQuery {
     }
 
     /** Takes the further columns to group by. */
-    CellQuery(DatasetRows rows, List<Aggregate> aggregates, List<String> columns) {
-        Set<RowTerm> terms =
-                new LinkedHashSet<>(columns.stream().map(RowTerm::text).toList());
-        for (Aggregate aggregate : aggregates) {
-            aggregate.measure().per().stream().map(RowTerm::text).forEach(terms::add);
-            aggregate
-                    .conditions()
-                    .forEach(condition -> terms.addAll(condition.terms().values()));
-        }
+    CellQuery(DatasetRows rows, List<Aggregate> aggregates, List<String> columns, Optional<CellFilter> filter) {
         this.rows = rows;
-        this.keys = List.copyOf(terms);
+        this.aggregates = aggregates;
+        for (String column : columns) {
+            RowTerm term = RowTerm.text(column);
+            keys.put(term, filter.map(own -> own.key(term, rows)).orElse(term.sql(rows)));
+        }
+        for (Aggregate aggregate : aggregates) { // units and conditions need the values of all rows
+            Stream.concat(
+                            aggregate.measure().per().stream().map(RowTerm::text),
+                            aggregate.conditions().stream().flatMap(condition -> condition.terms().values().stream()))
+                    .forEach(term -> keys.put(term, measured(term)));
+        }
         this.inputs = aggregates.stream().map(Input::of).distinct().toList();
     }
 
@@ -75,7 +84,7 @@ final class CellQuery {
      * @param period {@code day} or {@code month}, if cells must not be longer
      */
     Optional<List<Cell>> read(Days days, Optional<String> period) {
-        return read("_file", within(days), period);
+        return read("_file", rows.within(days), period);
     }
 
     private Optional<List<Cell>> read(String file, String chosen, Optional<String> length) {
@@ -84,7 +93,7 @@ final class CellQuery {
         PartQuery query = new PartQuery(
                 Stream.concat(
                                 Stream.of(file, "CAST(" + period + " AS DATE)", hasFewTimes() ? period : "0"),
-                                keys.stream().map(this::measured))
+                                keys.values().stream())
                         .toList(),
                 inputs.stream().map(this::terms).toList());
         List<List<String>> found = rows.select(query.sql(chosen) + " LIMIT " + (MAX_CELLS + 1));
@@ -96,16 +105,38 @@ final class CellQuery {
                         .toList());
     }
 
-    /** As {@link #read}, with fewer cells: one file stands for all of its sender, or for all if senders make no difference. */
-    Optional<List<Cell>> readMerged(Days days, Optional<String> period, boolean needsSenders) {
+    /**
+     * As {@link #read}, with fewer cells: one file stands for all that the figures do not distinguish. Each sender has its own last
+     * values. If that makes too many cells, a further query finds the senders whose times are equal, and these share their cells.
+     *
+     * @param senderKey equal for the senders that no group or filter distinguishes
+     */
+    Optional<List<Cell>> readMerged(Days days, Optional<String> period, UnaryOperator<String> senderKey) {
+        if (!hasFewTimes() && inputs.stream().map(Input::measure).noneMatch(rows.rules()::takesOneTime)) {
+            return mergedBy(senderKey, days, period);
+        }
+        return mergedBy(Function.identity(), days, period)
+                .or(() -> timesBySender(days, period)
+                        .flatMap(times -> mergedBy(
+                                sender -> List.of(senderKey.apply(sender), times.getOrDefault(sender, Set.of())),
+                                days,
+                                period)));
+    }
+
+    private Optional<Map<String, Set<Cell.Times>>> timesBySender(Days days, Optional<String> period) {
+        return new CellQuery(rows, aggregates, List.of(), Optional.empty())
+                .mergedBy(Function.identity(), days, period)
+                .map(cells -> cells.stream()
+                        .collect(Collectors.groupingBy(
+                                cell -> cell.file().sender(), Collectors.mapping(Cell::times, Collectors.toSet()))));
+    }
+
+    private Optional<List<Cell>> mergedBy(Function<String, ?> senderKey, Days days, Optional<String> period) {
         TotalRules rules = rows.rules();
-        boolean bySender = needsSenders
-                || hasFewTimes()
-                || inputs.stream().map(Input::measure).anyMatch(rules::takesOneTime);
-        Map<String, List<String>> alike = new HashMap<>();
+        Map<Object, List<String>> alike = new HashMap<>();
         rows.files().forEach((id, file) -> {
             if (rows.time().isPresent() || days.contains(Periods.day(file, rules))) {
-                alike.computeIfAbsent(bySender ? file.sender() : "", any -> new ArrayList<>())
+                alike.computeIfAbsent(senderKey.apply(file.sender()), any -> new ArrayList<>())
                         .add("'" + id + "'");
             }
         });
@@ -116,7 +147,7 @@ final class CellQuery {
                 .counts(rules.isSnapshots() ? Measure.Summary.LAST : Measure.Summary.SUM);
         String chosen =
                 "(SELECT *, %s AS _merged, %s AS _counts FROM %s) AS merged WHERE _counts AND _merged IS NOT NULL"
-                        .formatted(file, counts, within(days));
+                        .formatted(file, counts, rows.within(days));
         return alike.isEmpty() ? Optional.of(List.of()) : read("_merged", chosen, period);
     }
 
@@ -126,17 +157,6 @@ final class CellQuery {
 
     private String truncated(Optional<String> length) {
         return length.map(unit -> "date_trunc('" + unit + "', " + time() + ")").orElse(NO_TIME);
-    }
-
-    private String within(Days days) {
-        String sql = rows.table() + " WHERE true";
-        if (rows.time().isPresent() && !days.first().equals(LocalDate.MIN)) {
-            sql += " AND CAST(" + time() + " AS DATE) >= DATE '" + days.first() + "'";
-        }
-        if (rows.time().isPresent() && !days.last().equals(LocalDate.MAX)) {
-            sql += " AND CAST(" + time() + " AS DATE) <= DATE '" + days.last() + "'";
-        }
-        return sql;
     }
 
     /** The SQL of a term, in which a channel's placeholder is an empty cell. */
@@ -186,7 +206,8 @@ final class CellQuery {
     private Optional<Cell> cell(PartQuery.Group group) {
         List<String> found = group.keys();
         Map<RowTerm, String> values = new HashMap<>();
-        IntStream.range(0, keys.size()).forEach(i -> values.put(keys.get(i), found.get(3 + i)));
+        Iterator<String> returned = found.listIterator(3);
+        keys.keySet().forEach(term -> values.put(term, returned.next()));
         Map<Input, PartQuery.Part> parts = new HashMap<>();
         IntStream.range(0, inputs.size())
                 .forEach(i -> parts.put(inputs.get(i), group.parts().get(i)));

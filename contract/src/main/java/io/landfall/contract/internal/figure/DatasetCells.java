@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,6 +62,7 @@ final class DatasetCells {
             DatasetRows rows,
             List<Aggregate> aggregates,
             List<String> groups,
+            Optional<ReportPlan.Filter> filter,
             Days days,
             Optional<String> period,
             boolean needsFiles) {
@@ -69,16 +71,26 @@ final class DatasetCells {
         this.rules = rows.rules();
         this.formulas = FormFormulas.of(rules.contract());
         GroupKeys wanted = new GroupKeys(own, rules, List.of());
-        List<String> named = Stream.concat(
-                        groups.stream(), aggregates.stream().flatMap(each -> each.named().keySet().stream()))
+        List<String> named = aggregates.stream()
+                .flatMap(each -> each.named().keySet().stream())
+                .toList();
+        // Ratios of a form, and figures that name a line or sender, also read rows that the filter leaves out.
+        Optional<CellFilter> merging = filter.filter(
+                        any -> named.isEmpty() && rules.form().isEmpty())
+                .map(chosen -> new CellFilter(chosen, groups.contains(chosen.column())));
+        List<String> needed = Stream.of(groups.stream(), named.stream(), filter.map(ReportPlan.Filter::column).stream())
+                .flatMap(Function.identity())
                 .toList();
         CellQuery query = new CellQuery(
                 rows,
                 aggregates.stream().flatMap(this::withInputs).toList(),
-                named.stream().flatMap(group -> wanted.columns(group).stream()).toList());
-        Optional<List<Cell>> read = needsFiles
-                ? query.read(days, period)
-                : query.readMerged(days, period, named.contains(FigureTable.SENDER));
+                needed.stream().flatMap(group -> wanted.columns(group).stream()).toList(),
+                merging);
+        boolean bySender = (merging.isPresent() ? groups : needed).contains(FigureTable.SENDER);
+        UnaryOperator<String> senderKey = bySender
+                ? UnaryOperator.identity()
+                : sender -> merging.map(chosen -> chosen.senderKey(sender)).orElse("");
+        Optional<List<Cell>> read = needsFiles ? query.read(days, period) : query.readMerged(days, period, senderKey);
         this.cells = read.orElse(List.of()).stream()
                 .filter(cell -> rows.time().isPresent() || days.contains(Periods.day(cell.file(), rules)))
                 .toList();

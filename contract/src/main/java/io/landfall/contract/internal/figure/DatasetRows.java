@@ -1,8 +1,10 @@
 package io.landfall.contract.internal.figure;
 
+import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,18 @@ public interface DatasetRows {
     /** To follow {@code FROM}. It has {@code _file} and {@code _row}. */
     String table();
 
+    /** The same with a {@code WHERE} for some days, if the rows have a time. */
+    default String within(Days days) {
+        String sql = table() + " WHERE true";
+        if (time().isPresent() && !days.first().equals(LocalDate.MIN)) {
+            sql += " AND CAST(" + time().get() + " AS DATE) >= DATE '" + days.first() + "'";
+        }
+        if (time().isPresent() && !days.last().equals(LocalDate.MAX)) {
+            sql += " AND CAST(" + time().get() + " AS DATE) <= DATE '" + days.last() + "'";
+        }
+        return sql;
+    }
+
     /** The local timestamp that dates a row. */
     Optional<String> time();
 
@@ -39,6 +53,9 @@ public interface DatasetRows {
     String micros(String time);
 
     String text(String column);
+
+    /** The text with these UTF-8 bytes in hexadecimal, in which nothing needs escaping. */
+    String literal(String hex);
 
     /** A column of integers or decimals as a decimal. */
     String exact(String column);

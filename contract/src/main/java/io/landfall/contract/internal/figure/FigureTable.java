@@ -76,6 +76,7 @@ public final class FigureTable {
     public static FigureTable read(
             List<Figure> figures,
             List<String> groups,
+            Optional<ReportPlan.Filter> filter,
             DatasetRows rows,
             Days days,
             Function<DatasetContract, DatasetRows> others) {
@@ -92,10 +93,13 @@ public final class FigureTable {
                 || figures.stream().anyMatch(figure -> !figure.parameters().isEmpty())
                 || own.stream()
                         .anyMatch(each -> each.kind() == Aggregate.Kind.FIRST || each.kind() == Aggregate.Kind.LAST);
-        datasets.put(contract.dataset(), new DatasetCells(contract, rows, own, groups, days, period, needsFiles));
-        List<String> matched = rows.areChosen() || groups.contains(FILE)
-                ? Stream.concat(groups.stream(), Stream.of(SENDER)).toList()
-                : groups;
+        datasets.put(
+                contract.dataset(), new DatasetCells(contract, rows, own, groups, filter, days, period, needsFiles));
+        List<String> matched = new ArrayList<>(groups);
+        filter.map(ReportPlan.Filter::column).ifPresent(matched::add);
+        if (rows.areChosen() || groups.contains(FILE)) {
+            matched.add(SENDER);
+        }
         aggregates.forEach((name, its) -> datasets.put(
                 name,
                 new DatasetCells(
@@ -103,6 +107,7 @@ public final class FigureTable {
                         others.apply(its.get(0).rules().contract()),
                         its,
                         matched,
+                        Optional.empty(),
                         Days.ALL,
                         Optional.of("day"),
                         true)));

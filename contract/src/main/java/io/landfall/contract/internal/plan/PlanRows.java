@@ -53,11 +53,7 @@ final class PlanRows {
                 .toList();
         boolean isForm = TotalRules.of(contract).form().isPresent();
         String unit = isForm ? FigureTable.LINE : FigureTable.UNIT;
-        this.unfiltered = source.read(
-                figures,
-                Stream.concat(with(groups, unit).stream(), plan.filter().map(ReportPlan.Filter::column).stream())
-                        .distinct()
-                        .toList());
+        this.unfiltered = source.read(figures, with(groups, unit), plan.filter());
         this.chosen = plan.filter().map(this::filtered).orElse(unfiltered);
         // A filter names the line that it leaves, but may leave one currency without naming it.
         this.split = !groups.contains(unit) && needs(unit, isForm ? chosen : unfiltered) ? List.of(unit) : List.of();
@@ -107,7 +103,9 @@ final class PlanRows {
                 drawn(rows),
                 notes(rows),
                 plan.filter().stream()
-                        .flatMap(filter -> keys(unfiltered, filter.column()))
+                        .flatMap(filter -> keys(unfiltered, filter.column())
+                                .filter(key -> filter.column().equals(ReportPlan.LINE)
+                                        || filter.values().contains(key)))
                         .toList());
     }
 

@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param periods their names, if they are across
  * @param drawn the groups of the chart
  * @param notes why figures are missing
- * @param choices the values that the column of the filter has
+ * @param choices the values of the filter that occur; all lines, if it chooses among those of a form
  */
 public record PlanTable(
         List<Row> groups,
