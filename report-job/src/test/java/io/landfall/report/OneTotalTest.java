@@ -177,6 +177,18 @@ class OneTotalTest {
                 .containsSequence("Wages|50.0", "Costs|11.0", "Share|250.0");
     }
 
+    /** Programs rely on these paths since 1.2. */
+    @Test
+    void theReportOfAFormIsNamedByTheDatesOfItsRows() throws IOException {
+        history.apply(TestHistory.CONTRACT.replace("booked, category: item", "booked, sums: [quantity]")
+                + "  - {property: landfall.fixedForm, value: {by: [item], lines: [Wages]}}\n");
+        history.accept("1.csv", 1, "North", "2026-01-31T12:00", "'Wages', 20, 1");
+        history.accept("2.csv", 1, "North", "2026-02-28T12:00", "'Wages', 90, 1");
+
+        assertThat(made("table-statement", "xlsx")).hasFileName("Statement Stock, 2026-01-31 to 2026-02-28.xlsx");
+        assertThat(folder.resolve("stock")).isDirectoryContaining("glob:**/stock_2026-01-31_2026-02-28_*.json");
+    }
+
     @Test
     void anOpeningBalanceIsThatOfTheFirstPeriod() throws IOException {
         history.apply(

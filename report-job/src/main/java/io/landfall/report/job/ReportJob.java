@@ -17,6 +17,7 @@ import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
+import io.landfall.report.consolidation.Consolidation;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.job.ReportOutcome.Ready;
 import io.landfall.report.job.ReportOutcome.Refused;
@@ -444,7 +445,7 @@ public final class ReportJob implements AutoCloseable {
         queries.useOthers(others);
         WriteDocuments documents = new WriteDocuments(outbox, printer());
         ResultTable about = queries.result("report");
-        if (!(about.value(0, "from_day") instanceof LocalDate from)
+        if (!(about.value(0, "from_day") instanceof LocalDate first)
                 || !(about.value(0, "to_day") instanceof LocalDate to)) {
             List<Message> omitted = queries.remarks();
             throw new ReportRefusedException(Message.of("report.no-rows")
@@ -455,6 +456,10 @@ public final class ReportJob implements AutoCloseable {
                                     ? Message.NONE
                                     : Message.of("report.remarks").with("remarks", omitted)));
         }
+        // Forms with queries begin with the date of their first row, as their paths in the outbox always did.
+        LocalDate from = marks.isPresent() || Consolidation.fills(source.form(), source.language())
+                ? source.extent().from().orElse(source.periodStart(first))
+                : first;
         String dataset = request.dataset();
         String baseName = baseName(request, reportId, from, to);
         marks.ifPresent(form -> form.addResults(source, queries));

@@ -60,7 +60,7 @@ final class MarkResults {
         ResultTable about = queries.result("report");
         Optional<Days> days = about.value(0, "from_day") instanceof LocalDate first
                         && about.value(0, "to_day") instanceof LocalDate last
-                ? Optional.of(new Days(first, last))
+                ? Optional.of(new Days(source.extent().from().orElse(source.periodStart(first)), last))
                 : Optional.empty();
         this.values = new MarkValues(
                 source.contract(),

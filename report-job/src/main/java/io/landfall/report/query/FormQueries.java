@@ -184,7 +184,7 @@ public final class FormQueries implements Results {
     /** The days of its rows, which may be fewer than were asked for; empty if they have none. */
     public synchronized Optional<Days> daysOfRows() {
         List<LocalDate> days = source.hasTime() ? tables.present() : List.of();
-        return days.isEmpty() ? Optional.empty() : Optional.of(new Days(days.get(0), days.get(1)));
+        return days.isEmpty() ? Optional.empty() : Optional.of(new Days(source.periodStart(days.get(0)), days.get(1)));
     }
 
     /** Where its files are stored. */

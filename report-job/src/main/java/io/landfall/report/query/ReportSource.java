@@ -184,6 +184,11 @@ public record ReportSource(
         return hasDatasetDates() ? Days.of(extent.from(), extent.to()) : Days.ALL;
     }
 
+    /** The first day that a row with this date is about. A fixed form is about its whole period. */
+    public LocalDate periodStart(LocalDate date) {
+        return rules().form().map(form -> form.firstDay(date)).orElse(date);
+    }
+
     /** The same with the period before. */
     Days comparedDays() {
         Days days = days();

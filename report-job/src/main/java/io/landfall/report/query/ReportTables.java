@@ -382,7 +382,7 @@ final class ReportTables {
                 : List.of(extent.from().orElse(present.get(0)), extent.to().orElse(present.get(1)));
     }
 
-    /** The first and the last day of the rows, or of the files if rows have no time. A fixed form has its whole period. */
+    /** The first and the last day of the rows, or of the files if rows have no time. They are part of paths in the outbox. */
     List<LocalDate> present() {
         if (source.hasTime()) {
             Row days = rows().withAllSnapshots()
@@ -392,9 +392,7 @@ final class ReportTables {
                 return List.of();
             }
             if (!days.isNullAt(0)) {
-                LocalDate first = days.getLocalDate(0);
-                return List.of(
-                        source.rules().form().map(form -> form.firstDay(first)).orElse(first), days.getLocalDate(1));
+                return List.of(days.getLocalDate(0), days.getLocalDate(1));
             }
         }
         List<LocalDate> sealed = source.entries().stream()
