@@ -62,7 +62,11 @@ class ReleaseDataTest {
             "wells", "total",
             "weather", "warmest",
             "orders", "amount",
-            "invoices", "amount");
+            "invoices", "amount",
+            "tills", "amount",
+            "costs", "actual",
+            "parcels", "fee",
+            "valves", "pressure");
 
     @TempDir
     Path folder;

@@ -37,7 +37,8 @@ record OfficeData(RestoredSystem system, ReleaseFixture release) {
         assertThat(system.page("POST", "/datasets/orders/forms/by-sender/make", "")
                         .statusCode())
                 .isEqualTo(200);
-        assertThat(ReleaseTrial.text(system.awaitReport("orders"))).contains("North 120.50 ", "South 75,075.00 ");
+        assertThat(ReleaseTrial.text(system.awaitReport("orders", "docx")))
+                .contains("North 120.50 ", "South 75,075.00 ");
 
         system.succeed("reprocess", "trials", "--file", "run.csv");
         eventually(() -> assertThat(page(TRIAL_REPORT + "-g2/fields")).contains("Fit for use"));

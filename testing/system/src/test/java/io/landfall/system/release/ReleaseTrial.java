@@ -189,7 +189,7 @@ abstract class ReleaseTrial {
         assertThat(system.page("POST", "/reports", "dataset=sales").statusCode())
                 .isEqualTo(200);
 
-        Path report = system.awaitReport("sales");
+        Path report = system.awaitReport("sales", "docx");
         assertThat(text(report)).contains("Rows: 8 ", " 1,351.50 ", "North 7 1,151.50 ", "Юг 1 200.00 ");
     }
 
@@ -203,7 +203,7 @@ abstract class ReleaseTrial {
         system.succeed("resume", "visits");
 
         system.awaitValue("SELECT sum(visitors) FROM visits", "12");
-        assertThat(text(system.awaitReport("visits"))).contains("Rows: 2 ");
+        assertThat(text(system.awaitReport("visits", "docx"))).contains("Rows: 2 ");
     }
 
     @Test
@@ -237,6 +237,9 @@ abstract class ReleaseTrial {
         }
         if (HistoryData.isIn(release)) {
             new HistoryData(system, release).check();
+        }
+        if (CheckedData.isIn(release)) {
+            new CheckedData(system).check();
         }
     }
 

@@ -118,10 +118,10 @@ final class RestoredSystem implements AutoCloseable {
         return folder.resolve("outbox");
     }
 
-    /** The DOCX of a dataset's only report, once its JSON is there, which is written last. */
-    Path awaitReport(String dataset) throws Exception {
+    /** A document of a dataset's only report, once its JSON is there, which is written last. */
+    Path awaitReport(String dataset, String ending) throws Exception {
         eventually(() -> assertThat(outbox().resolve(dataset)).isDirectoryContaining("glob:**/" + dataset + "_*.json"));
-        try (DirectoryStream<Path> documents = Files.newDirectoryStream(outbox().resolve(dataset), "*.docx")) {
+        try (DirectoryStream<Path> documents = Files.newDirectoryStream(outbox().resolve(dataset), "*." + ending)) {
             return documents.iterator().next();
         }
     }
