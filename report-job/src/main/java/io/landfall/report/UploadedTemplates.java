@@ -3,6 +3,7 @@ package io.landfall.report;
 import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormRefusedException;
 import io.landfall.contract.message.Message;
+import io.landfall.report.template.ZipParts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.poi.ooxml.util.DocumentHelper;
 import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
 import org.apache.poi.openxml4j.exceptions.OpenXML4JRuntimeException;
@@ -57,7 +58,9 @@ final class UploadedTemplates {
     /** Returns whether it has marks. */
     private static boolean check(String name, byte[] template)
             throws IOException, SAXException, InvalidFormatException {
-        limitSize(template);
+        if (ZipParts.exceed(template, MAX_UNPACKED_BYTES)) { // POI unpacks all parts into memory
+            throw FormArchive.tooLarge();
+        }
         OPCPackage file = OPCPackage.open(new ByteArrayInputStream(template));
         try {
             boolean hasMarks = false;
@@ -85,7 +88,7 @@ final class UploadedTemplates {
         String name = alone.names().get(0);
         byte[] template = alone.file(name).orElseThrow();
         List<String> marks = new ArrayList<>();
-        try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(template))) {
+        try (ZipArchiveInputStream parts = ZipParts.of(template)) {
             for (ZipEntry part = parts.getNextEntry(); part != null; part = parts.getNextEntry()) {
                 if (part.getName().matches("\\w+/(drawings|charts|diagrams|comments).*\\.xml")) {
                     NodeList runs = DocumentHelper.readDocument(new ByteArrayInputStream(parts.readAllBytes()))
@@ -103,19 +106,6 @@ final class UploadedTemplates {
                 .distinct()
                 .map(mark -> Message.of("own-form.unfilled").with("mark", mark))
                 .toList();
-    }
-
-    /** POI unpacks all parts into memory. */
-    private static void limitSize(byte[] template) throws IOException {
-        long left = MAX_UNPACKED_BYTES;
-        try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(template))) {
-            while (parts.getNextEntry() != null) {
-                left -= parts.skip(left + 1);
-                if (left < 0) {
-                    throw FormArchive.tooLarge();
-                }
-            }
-        }
     }
 
     private static Optional<Element> xml(PackagePart part) throws IOException, SAXException {

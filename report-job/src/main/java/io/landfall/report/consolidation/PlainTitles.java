@@ -1,6 +1,7 @@
 package io.landfall.report.consolidation;
 
 import io.landfall.contract.reading.Table;
+import io.landfall.report.template.ZipParts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Iterator;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.poi.ooxml.util.DocumentHelper;
 import org.apache.poi.ss.util.CellAddress;
 import org.w3c.dom.Element;
@@ -39,7 +40,7 @@ final class PlainTitles {
     }
 
     static NavigableMap<CellAddress, String> ofOds(byte[] file, Table table) throws IOException {
-        try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(file))) {
+        try (ZipArchiveInputStream parts = ZipParts.of(file)) {
             for (ZipEntry part = parts.getNextEntry(); part != null; part = parts.getNextEntry()) {
                 if (part.getName().equals("content.xml")) {
                     byte[] xml = parts.readNBytes(Sheets.MAX_BYTES);

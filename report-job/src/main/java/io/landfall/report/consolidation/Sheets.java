@@ -1,13 +1,13 @@
 package io.landfall.report.consolidation;
 
 import io.landfall.report.calculation.Calculation;
+import io.landfall.report.template.ZipParts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.zip.ZipInputStream;
 import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.ss.usermodel.DateUtil;
@@ -36,13 +36,9 @@ final class Sheets {
      * @throws IOException if it is none, or too large
      */
     static Workbook open(byte[] file) throws IOException {
-        try (ZipInputStream parts = new ZipInputStream(new ByteArrayInputStream(file))) {
-            long left = MAX_BYTES;
-            while (parts.getNextEntry() != null) {
-                left -= parts.skip(left + 1);
-                if (left < 0) {
-                    throw new IOException("it has more than " + MAX_BYTES + " bytes");
-                }
+        try {
+            if (ZipParts.exceed(file, MAX_BYTES)) {
+                throw new IOException("it has more than " + MAX_BYTES + " bytes");
             }
             return WorkbookFactory.create(new ByteArrayInputStream(file));
         } catch (RuntimeException e) { // POI has no common type for what it can't read
