@@ -99,7 +99,15 @@ final class DeploymentSteps {
 
     /** Uploads the release while the job still works. If the JobManager loses it, the start uploads it again. */
     private Deployment preload(Deployment deployment) throws IOException, InterruptedException {
-        flink.preload(releases.fetch(deployment.wanted().release()).jar());
+        String release = deployment.wanted().release();
+        try {
+            flink.preload(releases.fetch(release).jar());
+        } catch (FlinkRefusalException e) {
+            return to(
+                    deployment,
+                    DeploymentStep.REFUSED,
+                    Message.of("deploy.bad-release").with("release", release).with("error", e.getMessage()));
+        }
         return to(deployment, DeploymentStep.STOPPING, Message.of("deploy.stopping"));
     }
 

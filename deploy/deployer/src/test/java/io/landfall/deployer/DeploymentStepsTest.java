@@ -15,6 +15,7 @@ import io.landfall.deployer.probe.ProbeFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -22,9 +23,12 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** The time limits, with a JobManager whose job neither fails nor completes a checkpoint. */
+/** With a JobManager that takes no jar, and whose job neither fails nor completes a checkpoint. */
 class DeploymentStepsTest {
     private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
     private static final Deployment STARTING = Deployment.requested(
@@ -37,6 +41,9 @@ class DeploymentStepsTest {
                     START)
             .withJob("4711")
             .to(DeploymentStep.STARTING, START, Message.NONE);
+
+    @TempDir
+    Path copies;
 
     @Test
     void waitsForASlowStartButNotForOneThatHangs() throws Exception {
@@ -56,17 +63,34 @@ class DeploymentStepsTest {
                 .endsWith("no checkpoint within 230 s");
     }
 
-    private static Optional<Deployment> next(Deployment deployment, int second) throws Exception {
+    @Test
+    void endsBeforeTheStopIfTheUploadIsRefused() throws Exception {
+        try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(copies.resolve("2.0.jar")))) {
+            jar.putNextEntry(new ZipEntry("META-INF/maven/io.landfall/landfall-flink-job/pom.properties"));
+            jar.putNextEntry(new ZipEntry("META-INF/landfall/stateful-operators"));
+        }
+
+        Deployment ended = next(STARTING.to(DeploymentStep.CHECKED, START, Message.NONE), 1)
+                .orElseThrow();
+
+        assertThat(ended.step()).isEqualTo(DeploymentStep.REFUSED);
+        assertThat(ended.message()).contains("release 2.0 can't be started: No space left on device");
+    }
+
+    private Optional<Deployment> next(Deployment deployment, int second) throws Exception {
         HttpServer jobManager = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         jobManager.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            String path = exchange.getRequestURI().getPath();
             byte[] body = Json.bytes(
-                    switch (exchange.getRequestURI().getPath()) {
+                    switch (path) {
                         case "/jobs/overview" -> Map.of("jobs", List.of(Map.of("jid", "4711")));
                         case "/jobs/4711" ->
                             Map.of("state", "RUNNING", "vertices", List.of(Map.of("status", "INITIALIZING")));
+                        case "/jars/upload" -> Map.of("errors", List.of("No space left on device"));
                         default -> Map.of();
                     });
-            exchange.sendResponseHeaders(200, body.length);
+            exchange.sendResponseHeaders(path.equals("/jars/upload") ? 500 : 200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -79,7 +103,7 @@ class DeploymentStepsTest {
             return new DeploymentSteps(
                             flink,
                             new JobControl(flink, hdfs.client(), root, line -> {}),
-                            new ReleaseStore(hdfs.client(), Path.of("unused")),
+                            new ReleaseStore(hdfs.client(), copies),
                             new AcceptanceChecks(flink, new ProbeFile(hdfs.client()), since -> 0),
                             root,
                             1,
