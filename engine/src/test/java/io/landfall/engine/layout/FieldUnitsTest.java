@@ -61,6 +61,22 @@ class FieldUnitsTest {
                 .containsExactly("0|7|");
     }
 
+    @ParameterizedTest
+    @CsvSource({"Inlet (bar), bar, Inlet (kPa)", "alt_m, m, alt_ft"})
+    void doesNotOfferAnotherChannelAsANewName(String header, String unit, String found) throws IOException {
+        String columns = """
+        {name: t, logicalType: number},
+        {name: x, physicalName: '%s', logicalType: number, customProperties: [{property: landfall.unit, value: '%s'}]}""";
+        DatasetContract withoutSeries = Reading.contract(
+                columns.formatted(header, unit),
+                "reading: ask",
+                "report: {form: recording-summary, columns: {time: t}}");
+
+        assertThat(Reading.answered(withoutSeries, "t," + found + "\n0,100\n1,700\n", 1)
+                        .rows())
+                .containsExactly("0|", "1|");
+    }
+
     @Test
     void makesNoReadingOfThePlaceholderOfADeadSensor() throws IOException {
         String run = "t,n,Inlet (kPa)\n0,7,250\n1,7,-9999\n2,7,-9999.90\n3,7,-50\n";

@@ -342,6 +342,7 @@ public final class ColumnMatch {
         Column column = contract.columns().get(index);
         String answer = decisions.take(idOf(index)).orElse("");
         List<Integer> fields = unknown().stream()
+                .filter(field -> !units.isOtherChannel(field) || valueOf(field).equals(answer))
                 .sorted(Comparator.comparing((Integer field) -> !valueOf(field).equals(answer))
                         .thenComparingInt(field -> -changes.likeness(index, field)))
                 .limit(2)

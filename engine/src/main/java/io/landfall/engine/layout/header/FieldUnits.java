@@ -16,9 +16,11 @@ import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.question.ValueQuestions;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,6 +35,7 @@ public final class FieldUnits {
     private final Decisions decisions;
     private final boolean isRun;
     private final Map<String, Conversion> conversions = new HashMap<>();
+    private final Set<Integer> otherChannels = new HashSet<>();
 
     /** A header's name as a key, and what may be its unit. */
     private record Heading(String name, String unit) {
@@ -62,13 +65,20 @@ public final class FieldUnits {
             String name = own.unit().equalsIgnoreCase(unitOf(column)) ? own.name() : HeaderKey.of(column.source());
             for (int field : fields.getOrDefault(name, List.of())) {
                 if (columnOfField[field] < 0
-                        && offers(column, Heading.of(frame.names().get(field)).unit(), false)
-                        && isConverted(column)) {
-                    columnOfField[field] = index;
-                    break;
+                        && offers(column, Heading.of(frame.names().get(field)).unit(), false)) {
+                    if (isConverted(column)) {
+                        columnOfField[field] = index;
+                        break;
+                    }
+                    otherChannels.add(field);
                 }
             }
         }
+    }
+
+    /** Whether {@link #match} was answered that a field is another channel. As a new name, it would be stored unconverted. */
+    boolean isOtherChannel(int field) {
+        return otherChannels.contains(field);
     }
 
     /** Compares the unit of a field, from the line of units or else from its header, with that of its column. */
