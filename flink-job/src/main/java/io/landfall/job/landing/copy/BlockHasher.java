@@ -18,7 +18,7 @@ final class BlockHasher implements AutoCloseable {
     private static final int BLOCK_BYTES = 256 << 10;
 
     /** Enough for hashing to go on while the caller waits for a core. */
-    private static final int MOST_BLOCKS = 16;
+    private static final int MAX_BLOCKS = 16;
 
     private final List<MessageDigest> digests;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(work -> new Thread(work, "hash a copy"));
@@ -32,7 +32,7 @@ final class BlockHasher implements AutoCloseable {
     /** A block to fill: the oldest one if it is hashed. If too many are in use, waits for that. */
     byte[] emptyBlock() {
         return blocks.isEmpty()
-                        || (blocks.size() < MOST_BLOCKS && !blocks.element().isDone())
+                        || (blocks.size() < MAX_BLOCKS && !blocks.element().isDone())
                 ? new byte[BLOCK_BYTES]
                 : blocks.remove().join();
     }
