@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -64,6 +65,41 @@ class PublishedFiguresTest {
     @ParameterizedTest
     @EnumSource
     void randomFiguresHaveTheValuesThatTheReportHas(RandomFigures.Rule rule) throws SQLException {
+        assertThat(stored(rule).check(contracts.get(0), this::source)).isGreaterThan(1_000);
+    }
+
+    /** With the groups of files and days, nothing is merged. */
+    @ParameterizedTest
+    @EnumSource(names = {"BALANCES", "FORM", "SNAPSHOTS"})
+    void sendersThatAreReadOneByOneGiveTheSameValues(RandomFigures.Rule rule) throws SQLException {
+        stored(rule);
+        store("stock", "West", "VALUES (TIMESTAMPTZ '2026-02-10 12:00+03', 'Tea', 7, 0.5), (NULL, 'jam', 100, NULL)");
+        sql("INSERT INTO landfall._versions (_file, as_of, complete) VALUES (%s, '2026-02-10', true)".formatted(files));
+        List<Figure> figures = Stream.of("SUM", "AVERAGE", "MIN", "MAX", "COUNT")
+                .flatMap(function -> Stream.of("([quantity])", "([price])", "([price]; [item] = \"tea\")")
+                        .map(function::concat))
+                .map(formula -> Figure.parse(formula, contracts.get(0), List.of()))
+                .toList();
+        FigureTable whole = source(Days.ALL).read(figures, List.of("_file", "_day", "item"));
+        FigureSource oneByOne = withRoomFor(
+                cells -> cells.stream()
+                                .map(cell -> ((List<?>) cell).get(0))
+                                .distinct()
+                                .count()
+                        < 2,
+                Days.ALL);
+
+        for (String names :
+                List.of("item _month", "item _week _month", "item _week", "item _year _quarter", "item _sender")) {
+            List<String> groups = List.of(names.split(" ", -1));
+            FigureTable table = oneByOne.read(figures, groups);
+            for (int count = 0; count <= groups.size(); count++) {
+                assertThat(table.by(groups.subList(0, count))).isEqualTo(whole.by(groups.subList(0, count)));
+            }
+        }
+    }
+
+    private RandomFigures stored(RandomFigures.Rule rule) throws SQLException {
         RandomFigures random = new RandomFigures(rule);
         table("stock", "booked timestamptz, item text, quantity int8, price float8", random.contract());
         for (RandomFigures.File file : random.files()) {
@@ -72,7 +108,7 @@ class PublishedFiguresTest {
                     .formatted(files, file.date()));
         }
 
-        assertThat(random.check(contracts.get(0), this::source)).isGreaterThan(1_000);
+        return random;
     }
 
     @Test
@@ -314,7 +350,9 @@ class PublishedFiguresTest {
         }
         List<Figure> sum = List.of(Figure.parse("SUM([n])", contracts.get(0), List.of()));
 
-        assertThat(withRoomFor(cells).read(sum, List.of("item")).by(List.of("item")))
+        assertThat(withRoomFor(found -> found.size() <= cells, MARCH)
+                        .read(sum, List.of("item"))
+                        .by(List.of("item")))
                 .hasSize(3)
                 .allMatch(line -> line.values().equals(List.of(Value.of(new BigDecimal(total)))));
     }
@@ -350,7 +388,7 @@ class PublishedFiguresTest {
     /** All 20 shops have 1 of jam and of tea on 1 March. On the next day, 15 of them have 10 of tea and no jam. */
     @ParameterizedTest
     @CsvSource({"additions,last", "snapshots,sums"})
-    void sendersWithTheSameTimesShareTheCellsOfTheirLastValues(String series, String summary) throws SQLException {
+    void addsTheLastValuesOfMoreSendersThanFitIntoTheHeap(String series, String summary) throws SQLException {
         dataset(
                 "stock",
                 "day date, item text, n int8",
@@ -377,24 +415,28 @@ class PublishedFiguresTest {
         DatasetContract contract = contracts.get(0);
         List<ReportPlan.Figure> sum = List.of(new ReportPlan.Figure(ReportPlan.Aggregate.SUM, "n"));
         ReportPlan plan = new ReportPlan("Totals", "en", groups, sum, ReportPlan.Chart.NONE, filter, Optional.empty());
-        return PlanTable.of(plan, contract, PlanFigures.of(plan, contract, List.of()), withRoomFor(cells))
+        return PlanTable.of(
+                        plan,
+                        contract,
+                        PlanFigures.of(plan, contract, List.of()),
+                        withRoomFor(found -> found.size() <= cells, MARCH))
                 .groups()
                 .stream()
                 .map(row -> row.key() + " " + shown(row.values().get(0)))
                 .collect(Collectors.joining(", "));
     }
 
-    /** A result with more cells seems too large for any heap. */
-    private FigureSource withRoomFor(int cells) {
+    /** A result that does not fit seems too large for any heap. */
+    private FigureSource withRoomFor(Predicate<List<?>> fits, Days days) {
         DatasetRows rows = PublishedRows.of(new Queries(connection), contracts.get(0), Optional.empty());
         DatasetRows limited = (DatasetRows) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {DatasetRows.class}, (proxy, method, arguments) -> {
                     Object result = method.invoke(rows, arguments);
-                    return result instanceof List<?> selected && selected.size() > cells
+                    return result instanceof List<?> selected && !fits.test(selected)
                             ? Collections.nCopies(Integer.MAX_VALUE, selected.get(0))
                             : result;
                 });
-        return (figures, groups, filter) -> FigureTable.read(figures, groups, filter, limited, MARCH, any -> rows);
+        return (figures, groups, filter) -> FigureTable.read(figures, groups, filter, limited, days, any -> rows);
     }
 
     @Test

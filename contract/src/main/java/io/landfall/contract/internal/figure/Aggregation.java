@@ -10,6 +10,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -65,8 +66,24 @@ final class Aggregation {
         return counted;
     }
 
+    /** Of snapshots, only each sender's last one. */
+    static List<Cell> current(List<Cell> period, TotalRules rules) {
+        return !rules.isSnapshots()
+                ? period
+                : atCountedTimes(
+                        period,
+                        cell -> rules.total(
+                                Measure.ROWS,
+                                cell.file().sender(),
+                                new Total.Part(
+                                        cell.day().orElse(LocalDate.MIN).toEpochDay(),
+                                        1,
+                                        BigDecimal.ONE,
+                                        BigDecimal.ONE)));
+    }
+
     /** The cells whose totals are a part of the total of all. */
-    static List<Cell> atCountedTimes(List<Cell> cells, Function<Cell, Total> total) {
+    private static List<Cell> atCountedTimes(List<Cell> cells, Function<Cell, Total> total) {
         Total all = cells.stream().map(total).reduce(Total.NONE, Total::plus);
         return cells.stream()
                 .filter(cell -> !total.apply(cell).within(all).parts().isEmpty())

@@ -20,18 +20,6 @@ record Cell(
         Map<RowTerm, String> keys,
         Map<CellQuery.Input, PartQuery.Part> parts) {
 
-    /** All that decides whether a cell has a sender's first or last values. */
-    record Times(Optional<LocalDate> day, Map<RowTerm, String> keys, Map<CellQuery.Input, Long> asOf) {}
-
-    Times times() {
-        return new Times(
-                day,
-                keys,
-                parts.entrySet().stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, part -> part.getValue().sum().asOf())));
-    }
-
     String key(RowTerm term) {
         return keys.getOrDefault(term, "");
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -36,7 +36,6 @@ final class CellQuery {
     private static final String NO_TIME = "CAST(NULL AS TIMESTAMP)";
 
     private final DatasetRows rows;
-    private final List<Aggregate> aggregates;
 
     /** The SQL of each key. */
     private final Map<RowTerm, String> keys = new LinkedHashMap<>();
@@ -59,7 +58,7 @@ final class CellQuery {
     /** Takes the further columns to group by. */
     CellQuery(DatasetRows rows, List<Aggregate> aggregates, List<String> columns, Optional<CellFilter> filter) {
         this.rows = rows;
-        this.aggregates = aggregates;
+
         for (String column : columns) {
             RowTerm term = RowTerm.text(column);
             keys.put(term, filter.map(own -> own.key(term, rows)).orElse(term.sql(rows)));
@@ -81,13 +80,13 @@ final class CellQuery {
     /**
      * Runs it; empty if there are too many cells.
      *
-     * @param period {@code day} or {@code month}, if cells must not be longer
+     * @param period a unit of {@code date_trunc}, if cells must not be longer
      */
     Optional<List<Cell>> read(Days days, Optional<String> period) {
-        return read("_file", rows.within(days), period);
+        return read("_file", rows.within(days), period, MAX_CELLS);
     }
 
-    private Optional<List<Cell>> read(String file, String chosen, Optional<String> length) {
+    private Optional<List<Cell>> read(String file, String chosen, Optional<String> length, int maxCells) {
         // Forms and snapshots have few times. With a cell for each, TotalRules chooses among them.
         String period = hasFewTimes() ? time() : truncated(length);
         PartQuery query = new PartQuery(
@@ -96,8 +95,8 @@ final class CellQuery {
                                 keys.values().stream())
                         .toList(),
                 inputs.stream().map(this::terms).toList());
-        List<List<String>> found = rows.select(query.sql(chosen) + " LIMIT " + (MAX_CELLS + 1));
-        return found.size() > MAX_CELLS
+        List<List<String>> found = rows.select(query.sql(chosen) + " LIMIT " + (maxCells + 1));
+        return found.size() > maxCells
                 ? Optional.empty()
                 : Optional.of(found.stream()
                         .map(query::read)
@@ -106,36 +105,35 @@ final class CellQuery {
     }
 
     /**
-     * As {@link #read}, with fewer cells: one file stands for all that the figures do not distinguish. Each sender has its own last
-     * values. If that makes too many cells, a further query finds the senders whose times are equal, and these share their cells.
+     * As {@link #read}, with fewer cells: one file stands for all that the figures do not distinguish.
      *
      * @param senderKey equal for the senders that no group or filter distinguishes
      */
     Optional<List<Cell>> readMerged(Days days, Optional<String> period, UnaryOperator<String> senderKey) {
-        if (!hasFewTimes() && inputs.stream().map(Input::measure).noneMatch(rows.rules()::takesOneTime)) {
-            return mergedBy(senderKey, days, period);
-        }
-        return mergedBy(Function.identity(), days, period)
-                .or(() -> timesBySender(days, period)
-                        .flatMap(times -> mergedBy(
-                                sender -> List.of(senderKey.apply(sender), times.getOrDefault(sender, Set.of())),
-                                days,
-                                period)));
+        return mergedBy(
+                dependsOnSenders() ? UnaryOperator.identity() : senderKey, any -> true, days, period, MAX_CELLS);
     }
 
-    private Optional<Map<String, Set<Cell.Times>>> timesBySender(Days days, Optional<String> period) {
-        return new CellQuery(rows, aggregates, List.of(), Optional.empty())
-                .mergedBy(Function.identity(), days, period)
-                .map(cells -> cells.stream()
-                        .collect(Collectors.groupingBy(
-                                cell -> cell.file().sender(), Collectors.mapping(Cell::times, Collectors.toSet()))));
+    /** The same for some senders. It leaves room in the heap for the totals of the others. */
+    Optional<List<Cell>> readSenders(Set<String> senders, Days days, Optional<String> period) {
+        return mergedBy(UnaryOperator.identity(), senders::contains, days, period, MAX_CELLS / 2);
     }
 
-    private Optional<List<Cell>> mergedBy(Function<String, ?> senderKey, Days days, Optional<String> period) {
+    /** Whether each sender has first or last values of its own, and so needs its own cells. */
+    boolean dependsOnSenders() {
+        return hasFewTimes() || inputs.stream().map(Input::measure).anyMatch(rows.rules()::takesOneTime);
+    }
+
+    private Optional<List<Cell>> mergedBy(
+            UnaryOperator<String> senderKey,
+            Predicate<String> isRead,
+            Days days,
+            Optional<String> period,
+            int maxCells) {
         TotalRules rules = rows.rules();
-        Map<Object, List<String>> alike = new HashMap<>();
+        Map<String, List<String>> alike = new HashMap<>();
         rows.files().forEach((id, file) -> {
-            if (rows.time().isPresent() || days.contains(Periods.day(file, rules))) {
+            if (isRead.test(file.sender()) && (rows.time().isPresent() || days.contains(Periods.day(file, rules)))) {
                 alike.computeIfAbsent(senderKey.apply(file.sender()), any -> new ArrayList<>())
                         .add("'" + id + "'");
             }
@@ -145,10 +143,9 @@ final class CellQuery {
                 .collect(Collectors.joining("", "CASE", " END"));
         String counts = new CountedTimes("1", time(), file + ", " + truncated(period))
                 .counts(rules.isSnapshots() ? Measure.Summary.LAST : Measure.Summary.SUM);
-        String chosen =
-                "(SELECT *, %s AS _merged, %s AS _counts FROM %s) AS merged WHERE _counts AND _merged IS NOT NULL"
-                        .formatted(file, counts, rows.within(days));
-        return alike.isEmpty() ? Optional.of(List.of()) : read("_merged", chosen, period);
+        String chosen = "(SELECT *, %s AS _merged, %s AS _counts FROM %s AND %s IS NOT NULL) AS merged WHERE _counts"
+                .formatted(file, counts, rows.within(days), file);
+        return alike.isEmpty() ? Optional.of(List.of()) : read("_merged", chosen, period, maxCells);
     }
 
     private String time() {

@@ -11,11 +11,9 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
-import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
-import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -36,6 +34,10 @@ final class DatasetCells {
     private final TotalRules rules;
     private final FormFormulas formulas;
     private final List<Cell> cells;
+
+    /** Present if the senders had too many cells for one query. */
+    private final Optional<CountedCells> counted;
+
     private final Optional<Message> lack;
     private final GroupKeys keys;
 
@@ -81,16 +83,24 @@ final class DatasetCells {
         List<String> needed = Stream.of(groups.stream(), named.stream(), filter.map(ReportPlan.Filter::column).stream())
                 .flatMap(Function.identity())
                 .toList();
+        List<Aggregate> inputs = aggregates.stream().flatMap(this::withInputs).toList();
         CellQuery query = new CellQuery(
                 rows,
-                aggregates.stream().flatMap(this::withInputs).toList(),
+                inputs,
                 needed.stream().flatMap(group -> wanted.columns(group).stream()).toList(),
                 merging);
-        boolean bySender = (merging.isPresent() ? groups : needed).contains(FigureTable.SENDER);
+        boolean bySender = groups.contains(FigureTable.SENDER) || named.contains(FigureTable.SENDER);
         UnaryOperator<String> senderKey = bySender
                 ? UnaryOperator.identity()
-                : sender -> merging.map(chosen -> chosen.senderKey(sender)).orElse("");
+                : sender -> filter.map(chosen -> new CellFilter(chosen, false).senderKey(sender))
+                        .orElse("");
         Optional<List<Cell>> read = needsFiles ? query.read(days, period) : query.readMerged(days, period, senderKey);
+        this.counted = read.isEmpty() && !needsFiles && query.dependsOnSenders()
+                ? new CountedCells(rows, inputs, groups, senderKey)
+                        .read(senders -> query.readSenders(senders, days, period))
+                : Optional.empty();
+        List<String> times = groups.stream().filter(ReportPlan.TIMES::contains).toList();
+        read = read.or(() -> counted.map(sums -> sums.by(times)));
         this.cells = read.orElse(List.of()).stream()
                 .filter(cell -> rows.time().isPresent() || days.contains(Periods.day(cell.file(), rules)))
                 .toList();
@@ -138,7 +148,7 @@ final class DatasetCells {
                     .filter(cell -> cell.day().isPresent() || rows.time().isEmpty() || days.equals(Days.ALL))
                     .filter(cell -> Periods.overlap(Periods.covered(cell, rules, 0), days))
                     .toList();
-            List<Cell> period = current(touching);
+            List<Cell> period = Aggregation.current(touching, rules);
             if (Periods.areSeveralYears(touching, rules)) {
                 ofSeveralYears.add(period);
             }
@@ -149,20 +159,11 @@ final class DatasetCells {
         });
     }
 
-    /** Of snapshots, only each sender's last one. */
-    List<Cell> current(List<Cell> period) {
-        return !rules.isSnapshots()
-                ? period
-                : Aggregation.atCountedTimes(
-                        period,
-                        cell -> rules.total(
-                                Measure.ROWS,
-                                cell.file().sender(),
-                                new Total.Part(
-                                        cell.day().orElse(LocalDate.MIN).toEpochDay(),
-                                        1,
-                                        BigDecimal.ONE,
-                                        BigDecimal.ONE)));
+    /** The cells of each period or file, for a table with these groups of them. */
+    List<List<Cell>> periods(List<String> groups) {
+        return grouped(counted.map(sums -> sums.by(groups)).orElse(cells), groups).values().stream()
+                .map(period -> Aggregation.current(period, rules))
+                .toList();
     }
 
     String key(Cell cell, String group) {

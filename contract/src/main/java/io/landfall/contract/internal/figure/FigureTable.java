@@ -85,8 +85,7 @@ public final class FigureTable {
                 .flatMap(figure -> figure.all(Aggregate.class))
                 .collect(Collectors.groupingBy(Aggregate::dataset, TreeMap::new, Collectors.toList()));
         List<Aggregate> own = Objects.requireNonNullElse(aggregates.remove(contract.dataset()), List.of());
-        Optional<String> period = Optional.of(groups.contains("_day") || groups.contains("_week") ? "day" : "month")
-                .filter(any -> !aggregates.isEmpty() || groups.stream().anyMatch(ReportPlan.TIMES::contains));
+        Optional<String> period = lengthOfCells(groups, !aggregates.isEmpty());
         Map<String, DatasetCells> datasets = new HashMap<>();
         boolean needsFiles = groups.contains(FILE)
                 || !aggregates.isEmpty()
@@ -112,6 +111,16 @@ public final class FigureTable {
                         Optional.of("day"),
                         true)));
         return new FigureTable(List.copyOf(figures), rows, days, datasets, Map.of());
+    }
+
+    /** The longest period that no group cuts. Other datasets are matched by months. */
+    private static Optional<String> lengthOfCells(List<String> groups, boolean readsOthers) {
+        List<String> lengths = Stream.of("day", "week", "month", "quarter", "year")
+                .filter(length -> groups.contains("_" + length) || (readsOthers && length.equals("month")))
+                .toList();
+        return lengths.contains("week") && lengths.size() > 1
+                ? Optional.of("day")
+                : lengths.stream().findFirst();
     }
 
     /** Only the rows with some keys of a group that was read. */
@@ -141,8 +150,7 @@ public final class FigureTable {
                 days.last().equals(LocalDate.MAX) ? delivered.last() : days.last());
         List<Optional<Value>> refusals = figures.stream().map(this::otherUnit).toList();
         List<Line> lines = new ArrayList<>();
-        for (List<Cell> all : own.grouped(own.all(), outer).values()) {
-            List<Cell> period = own.current(all);
+        for (List<Cell> period : own.periods(outer)) {
             Days covered = areWholeForms(period) ? Periods.around(period, rows.rules()) : requested;
             own.grouped(
                             period.stream()

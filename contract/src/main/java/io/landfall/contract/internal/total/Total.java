@@ -35,9 +35,10 @@ public record Total(boolean isMean, Map<String, Part> parts) {
      * @param sum of the values; for a mean, of value × weight
      */
     public record Part(long asOf, long rows, BigDecimal sum, BigDecimal weight) {
-        private static final Part ZERO = new Part(0, 0, BigDecimal.ZERO, BigDecimal.ZERO);
+        public static final Part ZERO = new Part(0, 0, BigDecimal.ZERO, BigDecimal.ZERO);
 
-        private Part plus(Part other) {
+        /** The sum has the time of this part. */
+        public Part plus(Part other) {
             return new Part(asOf, rows + other.rows, sum.add(other.sum), weight.add(other.weight));
         }
 
