@@ -43,6 +43,7 @@ public record PlanPreview(PlanTable table, List<String> choices, List<Message> w
             Days days)
             throws SQLException, IOException {
         try (Connection connection = database.connect(TIMEOUT)) {
+            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             BackgroundWorker watch = QueryWatch.start(connection, new ClientConnection(context));
             try (watch) {
                 Queries queries = new Queries(connection);

@@ -232,6 +232,18 @@ class PublishedFiguresTest {
     }
 
     @Test
+    void spellingsOfALineAreOneAmongHundreds() throws SQLException {
+        dataset(
+                "books",
+                "day date, line text, n int8",
+                "{property: landfall.fixedForm, value: {by: [line], last: [Cash]}}");
+        store("books", "", "SELECT DATE '2026-01-31', 'Line ' || n, n FROM generate_series(1, 199) n");
+        store("books", "", "VALUES (DATE '2026-01-31', 'Cash', 10), ('2026-02-28', 'CASH', 20)");
+
+        assertThat(lines(Days.ALL, "_line", "SUM([n])")).hasSize(200).contains("CASH|20");
+    }
+
+    @Test
     void spellingsOfAUnitAreOneAndUnitsAreNeverAdded() throws SQLException {
         dataset("goods", "unit text, n int8", "{property: landfall.overview, value: {sums: [n], per: {n: [unit]}}}");
         store("goods", "", "VALUES ('kg', 1), ('Kg.', 20), ('pcs', 300)");

@@ -114,9 +114,14 @@ final class CellQuery {
                 dependsOnSenders() ? UnaryOperator.identity() : senderKey, any -> true, days, period, MAX_CELLS);
     }
 
-    /** The same for some senders. It leaves room in the heap for the totals of the others. */
+    /** The same for some senders. Several leave room in the heap for the totals of the others. */
     Optional<List<Cell>> readSenders(Set<String> senders, Days days, Optional<String> period) {
-        return mergedBy(UnaryOperator.identity(), senders::contains, days, period, MAX_CELLS / 2);
+        return mergedBy(
+                UnaryOperator.identity(),
+                senders::contains,
+                days,
+                period,
+                senders.size() > 1 ? MAX_CELLS / 2 : MAX_CELLS);
     }
 
     /** Whether each sender has first or last values of its own, and so needs its own cells. */

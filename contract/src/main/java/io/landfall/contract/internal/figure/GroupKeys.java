@@ -7,6 +7,7 @@ import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.sender.Sender;
+import io.landfall.contract.total.UnitTotals;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -149,15 +150,24 @@ final class GroupKeys {
     Map<String, String> units(List<String> per) {
         return units.computeIfAbsent(per, any -> {
             Map<String, String> names = new HashMap<>();
-            read.units(cells.stream()
-                            .map(cell -> Map.entry(cell.text(per), BigDecimal.ZERO))
-                            .distinct()
-                            .toList())
-                    .parts()
-                    .forEach(unit -> unit.spellings()
-                            .forEach(spelling ->
-                                    names.put(spelling, unit.spellings().get(0))));
+            joined(cells.stream().map(cell -> cell.text(per)).distinct().toList())
+                    .forEach(unit -> unit.forEach(spelling -> names.put(spelling, unit.get(0))));
             return names;
         });
+    }
+
+    /** The spellings of each unit. The lines of a form may have more spellings than a total may have units. */
+    private List<List<String>> joined(List<String> spellings) {
+        return read.form()
+                .map(form -> form.inOrder(spellings))
+                .orElseGet(() ->
+                        read
+                                .units(spellings.stream()
+                                        .map(each -> Map.entry(each, BigDecimal.ZERO))
+                                        .toList())
+                                .parts()
+                                .stream()
+                                .map(UnitTotals.Part::spellings)
+                                .toList());
     }
 }
