@@ -14,6 +14,7 @@
 @param List<ReportRequests.Waiting> waiting
 @param int next
 @param Optional<Dataset> only
+@param boolean hasContract
 @param List<Dataset> datasets
 @template.layout(texts = texts, person = person, title = texts.get("reports"), assets = List.of("forms.js", "forms.css"), content = @`
   !{String name = only.map(Dataset::dataset).orElse("");}
@@ -41,7 +42,7 @@
       <span class="hint">${texts.get("report.days")}</span>
     </form>
   @endif
-  @if(only.isPresent())
+  @if(hasContract)
     <div data-load="/datasets/${name}/reports/periods"></div>
     <p class="actions">
       <a class="button senders" href="/datasets/${name}/builder">${texts.get("forms.build")}</a>

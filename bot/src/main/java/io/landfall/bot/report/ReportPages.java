@@ -97,6 +97,8 @@ public final class ReportPages implements WebFeature {
                                 .toList(),
                         "only",
                         only,
+                        "hasContract",
+                        only.map(Dataset::dataset).flatMap(datasets::contract).isPresent(),
                         "next",
                         newest.size() > MAX_LISTED ? from + MAX_LISTED : 0,
                         "datasets",
