@@ -237,13 +237,15 @@ final class DraftHeaders {
         return !areOpposite && (isTotal(match.earlier()) || isTotal(match.later())) ? Advice.NONE : Advice.APART;
     }
 
-    /** Whether a header is the first sum of its file, with money before quantities. */
+    /** Whether a header is the first sum of its file, with money before quantities, and prices last. */
     private boolean isTotal(Spelling header) {
         List<Field> fields = heads.get(header.files().get(0)).fields();
         return fields.stream()
                 .filter(Field::isSummed)
-                .min(Comparator.comparing(
-                        field -> SummedHeaders.isQuantity(field.header()) || DraftTotals.countsEvents(field.header())))
+                .min(Comparator.comparing((Field field) ->
+                                SummedHeaders.isNeverSummed(field.header()) && !SummedHeaders.isStock(field.header()))
+                        .thenComparing(field ->
+                                SummedHeaders.isQuantity(field.header()) || DraftTotals.countsEvents(field.header())))
                 .equals(Optional.of(fields.get(header.field())));
     }
 

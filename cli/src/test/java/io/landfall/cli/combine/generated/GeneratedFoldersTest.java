@@ -41,6 +41,12 @@ class GeneratedFoldersTest {
         assertGoals(measure(seed, 1));
     }
 
+    /** One sender has another word for its stock, which stands behind a price. */
+    @Test
+    void doesNotRecommendToSplitAStock() throws IOException {
+        assertThat(FolderTrial.run(500_251, root).score().outcome()).isEqualTo(Outcome.FLAGGED);
+    }
+
     @Test
     @Tag("long")
     void combinesManyFoldersRight() throws IOException {
