@@ -26,6 +26,9 @@ public final class LandfallScript implements AutoCloseable {
     private static final Set<String> HIDDEN = Set.of("pom.xml", ".env", "var", "target");
     private static final long TIMEOUT_MINUTES = 15;
 
+    /** Only a tree with {@code pom.xml} has their flags. Their help starts no build. */
+    private static final Set<String> VERBS_OF_A_CLONE = Set.of("build", "test");
+
     private final LocalCluster cluster;
     private final Path folder;
     private final Map<String, CommandLine> launcherVerbs;
@@ -61,7 +64,10 @@ public final class LandfallScript implements AutoCloseable {
         if (verb != null) {
             return verb.getUsageMessage(CommandLine.Help.Ansi.OFF);
         }
-        Said help = run("landfall", "", (command + " --help").split(" ", -1));
+        Path tree = VERBS_OF_A_CLONE.contains(command)
+                ? cluster.system().settings().home().root()
+                : folder;
+        Said help = run(tree.resolve("landfall").toString(), "", (command + " --help").split(" ", -1));
         assertThat(help.exitCode()).as("%s: %s", command, help).isZero();
         return help.out();
     }
