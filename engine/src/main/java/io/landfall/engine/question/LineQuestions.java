@@ -32,6 +32,7 @@ public final class LineQuestions {
         BLANK,
         LISTS,
         WHOLE,
+        UNPROVEN,
         PAGES;
 
         private Message text(Message lines) {
@@ -46,6 +47,7 @@ public final class LineQuestions {
                 case BLANK -> Message.of("look.blank").with("lines", lines);
                 case LISTS -> Message.of("look.lists").with("lines", lines);
                 case WHOLE -> Message.of("look.whole").with("lines", lines);
+                case UNPROVEN -> Message.of("look.unproven").with("lines", lines);
                 case PAGES -> Message.of("printed.pages").with("lines", lines);
             };
         }

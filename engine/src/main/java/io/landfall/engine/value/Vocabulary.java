@@ -36,6 +36,7 @@ public final class Vocabulary {
         MEAN,
         STATISTIC,
         PART,
+        REST,
         IN,
         OF,
         BALANCE,

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,6 +164,7 @@ final class LineDoubts {
             topic.getValue().sort(Comparator.comparingInt(line -> line.index));
             settle(topic.getKey(), topic.getValue());
         }
+        settleUnprovenTotals(sums);
         breakdowns.removeIf(breakdown -> breakdown.total().isRow());
         List<Line> shorter = breakdowns.stream()
                 .flatMap(each -> each.shorter().stream())
@@ -174,6 +176,28 @@ final class LineDoubts {
             return List.of();
         }
         return breakdowns;
+    }
+
+    /** A large row without a group has the same numbers as such a total. So nothing is recommended, and an answer holds only for these labels. */
+    private void settleUnprovenTotals(List<Sum> sums) throws IOException {
+        List<Line> totals = UnprovenTotals.in(body, sums);
+        if (totals.isEmpty()) {
+            return;
+        }
+        Stream<String> labels = totals.stream().map(body::row).flatMap(LineDoubts::texts);
+        String scope = Decisions.scope(
+                Stream.concat(Stream.of(body.frame.scope()), labels).toList());
+        // With "keep" first, a draft sees these lines.
+        Question question = LineQuestions.leaveOut(Lines.UNPROVEN, scope, body.named(totals), Advice.KEEP);
+        if (decisions.confirms(question.withoutRecommendation())) {
+            totals.forEach(line -> line.fix(Role.NOTE));
+        }
+    }
+
+    private static Stream<String> texts(Row row) {
+        return IntStream.range(0, row.size())
+                .filter(field -> CellKind.of(row, field) == CellKind.TEXT)
+                .mapToObj(row::text);
     }
 
     /** Releases 1.1 and 1.2 left out such groups of a sheet under every contract. */
