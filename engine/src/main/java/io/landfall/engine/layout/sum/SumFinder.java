@@ -43,6 +43,12 @@ public final class SumFinder {
     /** The first and the last line are likelier sums than others. */
     private static final double AT_END = 0.6;
 
+    /** An exact sum of several parts is a doubt at least, if fewer than one in a thousand tables of that length have it by chance. */
+    private static final double RARE = 3;
+
+    private static final int MIN_PARTS_OF_RARE = 3;
+    private static final double OF_DOUBT = 0.1 - Clues.PRIOR;
+
     private final Figures figures;
     private final Clues clues;
     private final int[] all;
@@ -58,7 +64,8 @@ public final class SumFinder {
 
     /** A sum with the lines of its parts, and the number of the level that had it. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Found(int line, int[] parts, boolean isExact, boolean isDifference, double evidence, int depth) {}
+    private record Found(
+            int line, int[] parts, boolean isExact, boolean isDifference, boolean isRare, double evidence, int depth) {}
 
     private SumFinder(Figures figures, Clues clues) {
         this.figures = figures;
@@ -183,7 +190,8 @@ public final class SumFinder {
                     .filter(each -> each.exact() > each.missed())
                     .findFirst();
             if (agreement.isPresent()) {
-                found.add(new Found(line, parts, true, true, agreement.get().evidence(), depth));
+                found.add(new Found(
+                        line, parts, true, true, false, agreement.get().evidence(), depth));
                 sums.put(line, agreement.get().evidence());
                 open = IntStream.of(open)
                         .filter(other -> other != parts[0] && other != parts[1])
@@ -246,7 +254,9 @@ public final class SumFinder {
             if (parts.length > 0) {
                 IntStream.of(parts).forEach(taken::set);
                 ofParts.putIfAbsent(line, level.sums(match.place(), match.from(), match.to()));
-                found.add(new Found(line, parts, match.agreement().missed() == 0, false, match.evidence(), depth));
+                boolean isExact = match.agreement().missed() == 0;
+                boolean isRare = isExact && parts.length >= MIN_PARTS_OF_RARE && isRare(match.agreement());
+                found.add(new Found(line, parts, isExact, false, isRare, match.evidence(), depth));
             }
         }
         if (taken.isEmpty()) {
@@ -255,6 +265,12 @@ public final class SumFinder {
         found.forEach(sum -> sums.merge(sum.line, sum.evidence, Math::max));
         open = IntStream.of(open).filter(line -> !taken.get(line)).toArray();
         return true;
+    }
+
+    /** Each line could have been the sum of a run of any such length. */
+    private boolean isRare(Level.Agreement agreement) {
+        double tries = (double) all.length * (all.length - MIN_PARTS_OF_RARE);
+        return agreement.exact() > 0 && agreement.evidence() - Math.log10(tries) >= RARE;
     }
 
     private List<Sum> weighed() {
@@ -284,10 +300,9 @@ public final class SumFinder {
         Map<Found, Double> evidence = new HashMap<>();
         for (Found sum : found) {
             double others = together[kind(sum)] - support(sum, sparseness);
-            evidence.put(
-                    sum,
-                    own(sum, sparseness)
-                            + Math.min(most, Math.max(0, Math.max(others, fromAbove.getOrDefault(sum.line, 0.0)))));
+            double supported = own(sum, sparseness)
+                    + Math.min(most, Math.max(0, Math.max(others, fromAbove.getOrDefault(sum.line, 0.0))));
+            evidence.put(sum, sum.isRare ? Math.max(OF_DOUBT, supported) : supported);
         }
         return withExtents(evidence);
     }

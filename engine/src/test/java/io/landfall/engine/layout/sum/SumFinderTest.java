@@ -95,6 +95,14 @@ class SumFinderTest {
     }
 
     @Test
+    void aLoneSumAmidAFewRowsIsNoChance() {
+        List<Line> lines = List.of(
+                line(0, 5200), line(1, 1210.50), line(2, 640.25), line(3, 188.10), line(4, 2038.85), line(5, 40));
+
+        assertThat(among(lines)).extracting(Line::number).containsExactly(4);
+    }
+
+    @Test
     void listPricesInSparseColumnsAreNoSums() {
         for (int table = 0; table < 20; table++) {
             List<Line> lines = IntStream.range(0, 200)
