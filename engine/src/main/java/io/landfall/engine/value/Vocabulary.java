@@ -37,6 +37,7 @@ public final class Vocabulary {
         STATISTIC,
         PART,
         REST,
+        RANKED,
         IN,
         OF,
         BALANCE,

@@ -23,6 +23,7 @@ class UnprovenTotalsTest {
     private static final String TEAS = "green,12,410.25\nblack,31,977.13\nwhite,14,655.48\n";
     private static final String TOP_TEAS = "Top three,57,2042.86\n";
     private static final String COMPANY = "Company,412,40917.20\n";
+    private static final String UNRANKED = "melon,2,130.50\nquince,3,77.10\n";
     private static final String BRANCHES =
             "Orchards,290,31002.75\n" + TOP_FRUIT + FRUIT + "Gardens,96,5120.33\n" + TOP_TEAS + TEAS;
 
@@ -71,6 +72,45 @@ class UnprovenTotalsTest {
         String text = HEADER + COMPANY + TOP_FRUIT + FRUIT + "Other fruit,3,120.50\n";
 
         assertThat(names(leavingOut(text, new HashMap<>()))).isEqualTo("plum pear fig lime kiwi Other fruit");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                COMPANY + TOP_FRUIT + FRUIT + UNRANKED,
+                COMPANY + FRUIT + TOP_FRUIT + UNRANKED,
+                FRUIT + TOP_FRUIT + UNRANKED + COMPANY,
+                FRUIT + TOP_FRUIT + COMPANY + UNRANKED,
+                COMPANY + "Top twenty,340,35118.02\nTop ten,198,20471.66\n" + TOP_FRUIT + FRUIT + UNRANKED
+            })
+    void findsTheTotalBesideRowsThatAreInNoSum(String body) throws IOException {
+        assertThat(names(leavingOut(HEADER + body, new HashMap<>()))).isEqualTo("plum pear fig lime kiwi melon quince");
+    }
+
+    @Test
+    void findsTheTotalsOfSeveralListsWithRowsBetweenThem() throws IOException {
+        String text = HEADER + COMPANY + BRANCHES.replace("Gardens", UNRANKED + "Gardens") + "mate,1,14.90\n";
+
+        assertThat(names(leavingOut(text, new HashMap<>())))
+                .isEqualTo("plum pear fig lime kiwi melon quince green black white mate");
+    }
+
+    @Test
+    void listsThatExceedTheirTotalTogetherDoNotBothCount() throws IOException {
+        String text = HEADER + "Company,101,9417.35\n" + TOP_FRUIT + FRUIT + TOP_TEAS + TEAS;
+
+        assertThat(names(leavingOut(text, new HashMap<>()))).isEqualTo("plum pear fig lime kiwi");
+    }
+
+    @Test
+    void recommendsKeepingALargeRowBesideGroupsThatAreNoRanking() throws IOException {
+        String text = HEADER + "Machines,140,25200.00\n" + FRUIT + "Total fruit,85,8663.91\n" + TEAS
+                + "Total tea,57,2042.86\n";
+
+        Reading reading = Reading.recommended(SERIES, text);
+
+        assertThat(Reading.question(SERIES, text).text().english()).contains("2 (Machines)");
+        assertThat(names(reading)).isEqualTo("Machines plum pear fig lime kiwi green black white");
     }
 
     @Test
@@ -131,7 +171,8 @@ class UnprovenTotalsTest {
                 "Прочие,327,32253.29\n",
                 "melon,21,1502.33\n",
                 "melon,327,32253.29\nquince,301,29118.70\n",
-                "melon,327,32253.29\n" + COMPANY
+                "melon,327,32253.29\n" + COMPANY,
+                "Others,327,32253.29\n" + UNRANKED
             })
     void keepsRowsOutsideTheSumThatCannotBeItsTotal(String further) throws IOException {
         String first = further.substring(0, further.indexOf(','));

@@ -43,7 +43,7 @@ record Breakdown(Line total, int lists, List<Line> shorter, boolean isWholeTable
                                                 .mapToLong(sum -> sum.last() - sum.first() + 1L)
                                                 .sum()
                                 > 2L * rows)
-                .map(equal -> of(body, equal, rows))
+                .map(equal -> ofEqual(body, equal, rows))
                 .filter(breakdown -> !breakdown.shorter.isEmpty())
                 .toList();
     }
@@ -72,22 +72,35 @@ record Breakdown(Line total, int lists, List<Line> shorter, boolean isWholeTable
         return equal.stream().allMatch(sum -> sum.line() == equal.get(0).line());
     }
 
-    private static Breakdown of(Body body, List<Sum> equal, int rows) {
-        Sum longest = equal.stream()
-                .max(Comparator.comparingInt(sum -> rows(body, sum).size()))
-                .orElseThrow();
-        List<Line> shorter = equal.stream()
-                .flatMap(sum -> rows(body, sum).stream())
-                .filter(line -> !longest.covers(line.index))
-                .distinct()
-                .sorted(Comparator.comparingInt(line -> line.index))
-                .toList();
-        int others = rows - rows(body, longest).size();
+    /** The lists of some sums, which are parts of one total. */
+    static Breakdown of(Body body, Line total, List<Sum> lists) {
+        return new Breakdown(total, lists.size(), shorter(body, lists), false);
+    }
+
+    private static Breakdown ofEqual(Body body, List<Sum> equal, int rows) {
+        List<Line> shorter = shorter(body, equal);
+        int others = rows - rows(body, longest(body, equal)).size();
         return new Breakdown(
                 body.lines.get(equal.get(0).line()),
                 equal.size(),
                 shorter,
                 isOneLine(equal) && others <= shorter.size());
+    }
+
+    private static Sum longest(Body body, List<Sum> lists) {
+        return lists.stream()
+                .max(Comparator.comparingInt(sum -> rows(body, sum).size()))
+                .orElseThrow();
+    }
+
+    private static List<Line> shorter(Body body, List<Sum> lists) {
+        Sum longest = longest(body, lists);
+        return lists.stream()
+                .flatMap(sum -> rows(body, sum).stream())
+                .filter(line -> !longest.covers(line.index))
+                .distinct()
+                .sorted(Comparator.comparingInt(line -> line.index))
+                .toList();
     }
 
     private static List<Line> rows(Body body, Sum sum) {

@@ -52,6 +52,9 @@ final class LineDoubts {
 
     final List<Line> assumed = new ArrayList<>();
 
+    /** Whether rows count that may be totals, which no arithmetic can check. */
+    boolean keepsUnprovenTotals;
+
     LineDoubts(Body body, Decisions decisions) {
         this.body = body;
         this.decisions = decisions;
@@ -164,7 +167,7 @@ final class LineDoubts {
             topic.getValue().sort(Comparator.comparingInt(line -> line.index));
             settle(topic.getKey(), topic.getValue());
         }
-        settleUnprovenTotals(sums);
+        breakdowns.addAll(settleUnprovenTotals(sums));
         breakdowns.removeIf(breakdown -> breakdown.total().isRow());
         List<Line> shorter = breakdowns.stream()
                 .flatMap(each -> each.shorter().stream())
@@ -178,20 +181,33 @@ final class LineDoubts {
         return breakdowns;
     }
 
-    /** A large row without a group has the same numbers as such a total. So nothing is recommended, and an answer holds only for these labels. */
-    private void settleUnprovenTotals(List<Sum> sums) throws IOException {
-        List<Line> totals = UnprovenTotals.in(body, sums);
-        if (totals.isEmpty()) {
-            return;
+    /**
+     * A large row without a group has the same numbers as such a total, so an answer holds only for these labels. That row is the
+     * likelier one, except beside a ranking. Returns the totals that are too small for all their lists together.
+     */
+    private List<Breakdown> settleUnprovenTotals(List<Sum> sums) throws IOException {
+        List<UnprovenTotals.Total> found = UnprovenTotals.in(body, sums);
+        if (found.isEmpty()) {
+            return List.of();
         }
+        List<Line> totals = found.stream()
+                .map(UnprovenTotals.Total::line)
+                .sorted(Comparator.comparingInt(line -> line.index))
+                .toList();
         Stream<String> labels = totals.stream().map(body::row).flatMap(LineDoubts::texts);
         String scope = Decisions.scope(
                 Stream.concat(Stream.of(body.frame.scope()), labels).toList());
         // With "keep" first, a draft sees these lines.
         Question question = LineQuestions.leaveOut(Lines.UNPROVEN, scope, body.named(totals), Advice.KEEP);
-        if (decisions.confirms(question.withoutRecommendation())) {
+        if (decisions.confirms(UnprovenTotals.haveRanking(body, found) ? question.withoutRecommendation() : question)) {
             totals.forEach(line -> line.fix(Role.NOTE));
+        } else {
+            keepsUnprovenTotals = true;
         }
+        return found.stream()
+                .filter(total -> total.section().overlapsIn(total.line()))
+                .map(total -> Breakdown.of(body, total.line(), total.section().sums()))
+                .toList();
     }
 
     private static Stream<String> texts(Row row) {

@@ -53,7 +53,7 @@ final class RowChecks {
                     State.FAILS,
                     Message.of("check.lines").with("count", sums.size()).with("lines", body.named(sums)));
         }
-        if (doubts.answered.stream().anyMatch(line -> line.isProven)) {
+        if (doubts.keepsUnprovenTotals || doubts.answered.stream().anyMatch(line -> line.isProven)) {
             return new Check(Kind.NO_SUMS_AMONG_ROWS, State.NOT_APPLICABLE);
         }
         return body.figures.isFolded()

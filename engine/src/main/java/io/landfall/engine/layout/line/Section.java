@@ -1,0 +1,100 @@
+package io.landfall.engine.layout.line;
+
+import io.landfall.engine.layout.sum.Figures;
+import io.landfall.engine.layout.sum.Sum;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Some sums and the rows between them, and the least figures that a total of them would have. */
+final class Section {
+    /** How far the parts of a column of amounts may be from their sum, as a share of it. Rates and means are further. */
+    private static final double TOLERANCE = 0.02;
+
+    private final Figures figures;
+    private final List<Sum> sums = new ArrayList<>();
+
+    /** The columns in which one of the sums is not the sum of its parts. */
+    private final BitSet rates = new BitSet();
+
+    private final double[] largestSum;
+    private final double[] allSums;
+    private final double[] rows;
+
+    Section(Figures figures) {
+        this.figures = figures;
+        largestSum = new double[figures.columns()];
+        allSums = new double[figures.columns()];
+        rows = new double[figures.columns()];
+    }
+
+    List<Sum> sums() {
+        return sums;
+    }
+
+    void add(Sum sum) {
+        sums.add(sum);
+        for (int column = 0; column < rows.length; column++) {
+            rates.set(column, rates.get(column) || !addsUp(sum, column));
+        }
+        addSum(sum.line());
+    }
+
+    void add(Line row) {
+        for (int column = 0; column < rows.length; column++) {
+            rows[column] += amount(row.index, column);
+        }
+    }
+
+    /** The section that has only the total of this one. */
+    Section around(Line total) {
+        Section around = new Section(figures);
+        around.rates.or(rates);
+        around.addSum(total.index);
+        return around;
+    }
+
+    /** Whether a line can be its total. Lists may overlap, as the best customers and the best goods do, so only the largest counts. */
+    boolean mayBeIn(Line total) {
+        return reaches(total, largestSum);
+    }
+
+    /** Whether its lists must overlap, if a line is its total. */
+    boolean overlapsIn(Line total) {
+        return sums.size() > 1 && !reaches(total, allSums);
+    }
+
+    /** Half of the columns suffice, since the profit of a whole may be less than that of its part. */
+    private boolean reaches(Line total, double[] ofSums) {
+        double[] ratios = IntStream.range(0, rows.length)
+                .filter(column -> !rates.get(column) && largestSum[column] != 0)
+                .mapToDouble(column -> figures.value(total.index, column) / (ofSums[column] + rows[column]))
+                .filter(Double::isFinite)
+                .toArray();
+        long reached = Arrays.stream(ratios).filter(ratio -> ratio >= 1).count();
+        return ratios.length > 0 && 2 * reached >= ratios.length;
+    }
+
+    private void addSum(int line) {
+        for (int column = 0; column < rows.length; column++) {
+            double amount = amount(line, column);
+            allSums[column] += amount;
+            largestSum[column] = Math.abs(amount) > Math.abs(largestSum[column]) ? amount : largestSum[column];
+        }
+    }
+
+    private boolean addsUp(Sum sum, int column) {
+        double stated = figures.value(sum.line(), column);
+        double added = sum.parts().stream()
+                .mapToDouble(part -> amount(sum.first() + part, column))
+                .sum();
+        return Math.abs(stated - added) <= TOLERANCE * Math.abs(stated);
+    }
+
+    private double amount(int line, int column) {
+        double value = figures.value(line, column);
+        return Double.isFinite(value) ? value : 0;
+    }
+}
