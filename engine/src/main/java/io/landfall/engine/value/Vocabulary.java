@@ -38,6 +38,7 @@ public final class Vocabulary {
         PART,
         REST,
         RANKED,
+        RANKED_WITH_COUNT,
         IN,
         OF,
         BALANCE,

@@ -5,6 +5,7 @@ import static io.landfall.engine.layout.SecondLookTest.names;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -81,7 +82,9 @@ class UnprovenTotalsTest {
                 COMPANY + FRUIT + TOP_FRUIT + UNRANKED,
                 FRUIT + TOP_FRUIT + UNRANKED + COMPANY,
                 FRUIT + TOP_FRUIT + COMPANY + UNRANKED,
-                COMPANY + "Top twenty,340,35118.02\nTop ten,198,20471.66\n" + TOP_FRUIT + FRUIT + UNRANKED
+                COMPANY + "Top twenty,340,35118.02\nTop ten,198,20471.66\n" + TOP_FRUIT + FRUIT + UNRANKED,
+                COMPANY + TOP_FRUIT + FRUIT + UNRANKED + "Top twenty,340,35118.02\n",
+                COMPANY + "Fruit,85,8663.91\n" + FRUIT + UNRANKED
             })
     void findsTheTotalBesideRowsThatAreInNoSum(String body) throws IOException {
         assertThat(names(leavingOut(HEADER + body, new HashMap<>()))).isEqualTo("plum pear fig lime kiwi melon quince");
@@ -104,13 +107,30 @@ class UnprovenTotalsTest {
 
     @Test
     void recommendsKeepingALargeRowBesideGroupsThatAreNoRanking() throws IOException {
-        String text = HEADER + "Machines,140,25200.00\n" + FRUIT + "Total fruit,85,8663.91\n" + TEAS
+        String text = HEADER + "Machines,140,25200.00\n" + FRUIT + "Total Best Buy,85,8663.91\n" + TEAS
                 + "Total tea,57,2042.86\n";
 
         Reading reading = Reading.recommended(SERIES, text);
 
         assertThat(Reading.question(SERIES, text).text().english()).contains("2 (Machines)");
         assertThat(names(reading)).isEqualTo("Machines plum pear fig lime kiwi green black white");
+        assertThat(reading.trial().checks().checks())
+                .doesNotContain(new Check(Check.Kind.NO_SUMS_AMONG_ROWS, Check.State.HOLDS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                HEADER + COMPANY + "Five main customers,85,8663.91\n" + FRUIT,
+                HEADER + COMPANY + "Top 5 customers,,\n" + FRUIT + "Subtotal,85,8663.91\n",
+                "Our largest customers\n" + HEADER + COMPANY + FRUIT + "Subtotal,85,8663.91\n",
+                HEADER + COMPANY + FRUIT + "Итого топ-5,85,8663.91\n"
+            })
+    void recommendsNothingWhereverTheRankingIsNamed(String text) throws IOException {
+        Question question = Reading.question(SERIES, text);
+
+        assertThat(question.text().english()).contains("(Company)");
+        assertThat(question.recommended()).isEmpty();
     }
 
     @Test
@@ -164,13 +184,21 @@ class UnprovenTotalsTest {
         assertThat(Reading.recommended(draft(text), text).rows()).hasSize(6).anyMatch(row -> row.contains("32253.29"));
     }
 
+    @Test
+    void asksNothingAboutSeveralLargeRowsBesideAGroup() throws IOException {
+        String text = HEADER + FRUIT + "Total fruit,85,8663.91\nmelon,327,32253.29\nquince,301,29118.70\n";
+
+        assertThat(names(Reading.of(SERIES, Reading.utf8(text), Map.of())))
+                .isEqualTo("plum pear fig lime kiwi melon quince");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "Others,327,32253.29\n",
                 "Прочие,327,32253.29\n",
                 "melon,21,1502.33\n",
-                "melon,327,32253.29\nquince,301,29118.70\n",
+                "bags,500,25.00\n",
                 "melon,327,32253.29\n" + COMPANY,
                 "Others,327,32253.29\n" + UNRANKED
             })

@@ -89,8 +89,10 @@ record Breakdown(Line total, int lists, List<Line> shorter, boolean isWholeTable
 
     private static Sum longest(Body body, List<Sum> lists) {
         return lists.stream()
-                .max(Comparator.comparingInt(sum -> rows(body, sum).size()))
-                .orElseThrow();
+                .map(sum -> Map.entry(sum, rows(body, sum).size()))
+                .max(Map.Entry.comparingByValue())
+                .orElseThrow()
+                .getKey();
     }
 
     private static List<Line> shorter(Body body, List<Sum> lists) {

@@ -186,34 +186,29 @@ final class LineDoubts {
      * likelier one, except beside a ranking. Returns the totals that are too small for all their lists together.
      */
     private List<Breakdown> settleUnprovenTotals(List<Sum> sums) throws IOException {
-        List<UnprovenTotals.Total> found = UnprovenTotals.in(body, sums);
-        if (found.isEmpty()) {
+        UnprovenTotals.Found found = UnprovenTotals.in(body, sums);
+        if (found.totals().isEmpty()) {
             return List.of();
         }
-        List<Line> totals = found.stream()
+        List<Line> totals = found.totals().stream()
                 .map(UnprovenTotals.Total::line)
+                .distinct()
                 .sorted(Comparator.comparingInt(line -> line.index))
                 .toList();
-        Stream<String> labels = totals.stream().map(body::row).flatMap(LineDoubts::texts);
+        Stream<String> labels = totals.stream().map(body::row).flatMap(Rankings::texts);
         String scope = Decisions.scope(
                 Stream.concat(Stream.of(body.frame.scope()), labels).toList());
         // With "keep" first, a draft sees these lines.
         Question question = LineQuestions.leaveOut(Lines.UNPROVEN, scope, body.named(totals), Advice.KEEP);
-        if (decisions.confirms(UnprovenTotals.haveRanking(body, found) ? question.withoutRecommendation() : question)) {
-            totals.forEach(line -> line.fix(Role.NOTE));
-        } else {
+        if (!decisions.confirms(found.isRanking() ? question.withoutRecommendation() : question)) {
             keepsUnprovenTotals = true;
+            return List.of();
         }
-        return found.stream()
+        totals.forEach(line -> line.fix(Role.NOTE));
+        return found.totals().stream()
                 .filter(total -> total.section().overlapsIn(total.line()))
                 .map(total -> Breakdown.of(body, total.line(), total.section().sums()))
                 .toList();
-    }
-
-    private static Stream<String> texts(Row row) {
-        return IntStream.range(0, row.size())
-                .filter(field -> CellKind.of(row, field) == CellKind.TEXT)
-                .mapToObj(row::text);
     }
 
     /** Releases 1.1 and 1.2 left out such groups of a sheet under every contract. */

@@ -13,6 +13,9 @@ final class Section {
     /** How far the parts of a column of amounts may be from their sum, as a share of it. Rates and means are further. */
     private static final double TOLERANCE = 0.02;
 
+    /** A line with less than this share in a column needs most other columns to be a total. */
+    private static final double TINY = 0.1;
+
     private final Figures figures;
     private final List<Sum> sums = new ArrayList<>();
 
@@ -74,7 +77,8 @@ final class Section {
                 .filter(Double::isFinite)
                 .toArray();
         long reached = Arrays.stream(ratios).filter(ratio -> ratio >= 1).count();
-        return ratios.length > 0 && 2 * reached >= ratios.length;
+        boolean isTiny = Arrays.stream(ratios).anyMatch(ratio -> ratio >= 0 && ratio < TINY);
+        return 2 * reached > ratios.length || (reached > 0 && 2 * reached == ratios.length && !isTiny);
     }
 
     private void addSum(int line) {
