@@ -73,7 +73,12 @@ final class FolderChecks {
             return Diagnosis.problem("mount", missing.get());
         }
         try {
-            cloud.checkRemote(system.process(LandfallSystem.MOUNT).environment());
+            if (!cloud.checkRemote(system.process(LandfallSystem.MOUNT).environment())) {
+                return Diagnosis.warning(
+                        "mount",
+                        cloud.remote() + " does not exist yet, and the start will try to make it"
+                                + "\nin object storage, make the bucket first");
+            }
             return Diagnosis.ok(
                     "mount",
                     cloud.remote() + " answers, and "

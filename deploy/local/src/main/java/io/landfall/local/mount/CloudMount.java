@@ -183,15 +183,18 @@ public final class CloudMount {
     /**
      * Lists the remote without the mount.
      *
+     * @return whether its folder exists; the first start makes it
      * @throws IOException with rclone's reason
      */
-    public void checkRemote(Map<String, String> environment) throws IOException, InterruptedException {
+    public boolean checkRemote(Map<String, String> environment) throws IOException, InterruptedException {
         try {
             Program.run(rclone("lsd", remote(), "--retries=1"), environment, TIMEOUT);
+            return true;
         } catch (IOException e) {
-            if (!String.valueOf(e.getMessage()).endsWith("directory not found")) { // the first start makes it
+            if (!String.valueOf(e.getMessage()).endsWith("directory not found")) {
                 throw e;
             }
+            return false;
         }
     }
 

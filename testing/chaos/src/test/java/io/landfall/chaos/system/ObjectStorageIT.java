@@ -82,7 +82,9 @@ class ObjectStorageIT {
     @Test
     void keepsItsFoldersListsWithoutARequestForEachFileAndUploadsReports() throws Exception {
         startServer();
+        assertThat(remoteExists()).as("without its bucket").isFalse();
         rclone("mkdir", "storage:bucket");
+        assertThat(remoteExists()).isTrue();
         new Launcher(system, terminal).up(MOUNT);
         Path inbox = system.settings().path(Setting.INBOX);
         assertThat(new CloudFolder(inbox).isCloud()).isTrue();
@@ -164,6 +166,12 @@ class ObjectStorageIT {
                         .toList(),
                 Map.of(),
                 Duration.ofMinutes(1));
+    }
+
+    private boolean remoteExists() throws IOException, InterruptedException {
+        return system.settings()
+                .cloud()
+                .checkRemote(system.process(LandfallSystem.MOUNT).environment());
     }
 
     private void startServer() throws Exception {
