@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Tells by its words whether a table lists only its largest rows, and which row has the others. */
+/** Finds in its labels whether a table lists only its largest rows, and which row has the others. */
 final class Rankings {
     private static final Pattern COUNT = Pattern.compile("(?<!\\d[.,]?)\\d{1,3}(?![.,]?\\d)");
 
