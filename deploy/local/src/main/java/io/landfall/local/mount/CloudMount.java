@@ -136,6 +136,21 @@ public final class CloudMount {
         return command;
     }
 
+    /** Runs a single command, without the options that only a mount takes. */
+    private List<String> run(Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
+        List<String> command = rclone(arguments);
+        while (true) {
+            try {
+                return Program.run(command, environment, TIMEOUT);
+            } catch (IOException e) {
+                if (!RcloneFiles.dropUnknown(command, String.valueOf(e.getMessage()))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     private List<String> options() {
         // The processes try again themselves, and report an outage only when rclone does.
         List<String> options =
@@ -157,7 +172,7 @@ public final class CloudMount {
     /** The remote's type in rclone's configuration, such as {@code yandex}; empty if it is not listed there. */
     public String type(Map<String, String> environment) throws IOException, InterruptedException {
         String name = remote().substring(0, remote().indexOf(':') + 1);
-        return Program.run(rclone("listremotes", "--long"), environment, TIMEOUT).stream()
+        return run(environment, "listremotes", "--long").stream()
                 .filter(line -> line.startsWith(name))
                 .map(line -> line.substring(name.length()).strip().split("\\s", 2)[0])
                 .findFirst()
@@ -188,7 +203,7 @@ public final class CloudMount {
      */
     public boolean checkRemote(Map<String, String> environment) throws IOException, InterruptedException {
         try {
-            Program.run(rclone("lsd", remote(), "--retries=1"), environment, TIMEOUT);
+            run(environment, "lsd", remote(), "--retries=1");
             return true;
         } catch (IOException e) {
             if (!String.valueOf(e.getMessage()).endsWith("directory not found")) {

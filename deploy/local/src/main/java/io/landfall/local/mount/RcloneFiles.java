@@ -91,8 +91,7 @@ final class RcloneFiles implements CloudFiles {
                     return Files.readAllBytes(output);
                 }
                 String log = new String(Files.readAllBytes(errors), StandardCharsets.UTF_8);
-                Matcher unknown = UNKNOWN_FLAG.matcher(log);
-                if (!unknown.find() || !dropOption(unknown.group(1))) {
+                if (!dropUnknown(options, log)) {
                     String reason = LogTail.lastMessage(log.lines().toList());
                     throw exit == EXIT_NO_FOLDER ? new NotFoundException(reason) : new IOException(reason);
                 }
@@ -128,8 +127,13 @@ final class RcloneFiles implements CloudFiles {
         }
     }
 
-    /** The settings may have options that only a mount takes, such as {@code --umask 002}. */
-    private boolean dropOption(String flag) {
+    /** Removes the option that rclone's log refuses, if any. The settings may have some that only a mount takes, such as {@code --umask 002}. */
+    static boolean dropUnknown(List<String> options, String log) {
+        Matcher unknown = UNKNOWN_FLAG.matcher(log);
+        if (!unknown.find()) {
+            return false;
+        }
+        String flag = unknown.group(1);
         for (int i = 0; i < options.size(); i++) {
             if (options.get(i).equals(flag) || options.get(i).startsWith(flag + "=")) {
                 boolean hasValue = i + 1 < options.size() && !options.get(i + 1).startsWith("-");

@@ -168,10 +168,19 @@ class ObjectStorageIT {
                 Duration.ofMinutes(1));
     }
 
+    /** Asks as {@code doctor} does, with an option that only a mount takes. */
     private boolean remoteExists() throws IOException, InterruptedException {
-        return system.settings()
-                .cloud()
-                .checkRemote(system.process(LandfallSystem.MOUNT).environment());
+        String options = "--config=" + folder.resolve("rclone.conf") + " --umask 022";
+        LocalSettings settings = LocalSettings.of(
+                new Home(Path.of("../..")),
+                Map.of(
+                        "LANDFALL_VAR",
+                        folder.toString(),
+                        "LANDFALL_REMOTE",
+                        REMOTE,
+                        "LANDFALL_REMOTE_OPTIONS",
+                        options));
+        return settings.cloud().checkRemote(Map.of());
     }
 
     private void startServer() throws Exception {
