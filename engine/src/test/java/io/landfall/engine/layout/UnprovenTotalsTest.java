@@ -69,6 +69,13 @@ class UnprovenTotalsTest {
     }
 
     @Test
+    void findsTheTotalOfOneRankingAmongSeveral() throws IOException {
+        String text = HEADER + BRANCHES.substring(BRANCHES.indexOf(TOP_FRUIT));
+
+        assertThat(names(leavingOut(text, new HashMap<>()))).isEqualTo("plum pear fig lime kiwi green black white");
+    }
+
+    @Test
     void findsTheTotalBesideARest() throws IOException {
         String text = HEADER + COMPANY + TOP_FRUIT + FRUIT + "Other fruit,3,120.50\n";
 

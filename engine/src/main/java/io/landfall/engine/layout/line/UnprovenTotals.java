@@ -88,7 +88,7 @@ final class UnprovenTotals {
         return candidates;
     }
 
-    /** The totals that follow their sections in this order of the lines. Empty unless each line is then in a section. */
+    /** The totals that follow their sections in this order of the lines. Except in a ranking, each line must then be in a section. */
     private List<Total> divide(List<Line> lines, Set<Line> candidates) {
         List<Total> totals = new ArrayList<>();
         Section open = new Section(body.figures);
@@ -106,8 +106,8 @@ final class UnprovenTotals {
                 open.add(line);
             }
         }
-        boolean hasAllSums = !totals.isEmpty() && open.sums().isEmpty();
-        return hasAllSums ? withOuter(totals, lines.subList(end, lines.size()), candidates) : List.of();
+        boolean isDivided = !totals.isEmpty() && (isRanking || open.sums().isEmpty());
+        return isDivided ? withOuter(totals, lines.subList(end, lines.size()), candidates) : List.of();
     }
 
     /** A row beyond the last total is a total around that one, or else must be in it. */
