@@ -62,7 +62,7 @@ main_host() {
 
 other_host() { echo $((3 - $(main_host))); }
 
-has_node() { # has_node 1|2: whether a node has that label
+has_node() { # has_node 1|2|3: whether a node has that label
   docker node ls -q | xargs -r docker node inspect --format '{{index .Spec.Labels "landfall.host"}}' | grep -qx "$1"
 }
 
@@ -123,7 +123,7 @@ check_swarm() {
     fail "no node has the label landfall.host=$main: docker node update --label-add landfall.host=$main <node>"
   has_node "$other" || [ "$main" = 2 ] || [ "$(wc -l <<<"$nodes")" -eq 1 ] ||
     fail "no node has the label landfall.host=$other: docker node update --label-add landfall.host=$other <node>"
-  has_node "$other" ||
+  has_node "$other" || has_node 3 ||
     echo "host $main works alone: there is one copy of everything, and nothing goes on while it is down." \
       "Make backups (docs/server/backup.md), or add a second host (docs/server/two-hosts.md)"
 }

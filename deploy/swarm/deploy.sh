@@ -21,9 +21,13 @@ TEXT
 overrides=()
 dry=""
 only=""
+third=""
 while [ $# -gt 0 ]; do
   case "$1" in
-    -f) overrides+=(-c "${2:?-f needs a file}"); shift ;;
+    -f)
+      if [ "${2:?-f needs a file}" -ef "$here/third-host.yml" ]; then third=yes; else overrides+=(-c "$2"); fi
+      shift
+      ;;
     --dry-run) dry=yes ;;
     --only)
       [ "${2:-}" = storage ] || fail "--only knows nothing but storage"
@@ -220,6 +224,9 @@ compgen -G "$datasets/*.odcs.yaml" >/dev/null || fail "there is no contract in $
 shopt -s nullglob
 folders >"$generated/folders.yml"
 
+! has_node 3 2>/dev/null || third=yes
+[ -z "$third" ] || parts+=(third-host)
+
 files=()
 for part in "${parts[@]}"; do files+=(-c "$here/$part.yml"); done
 files+=(-c "$generated/folders.yml" "${overrides[@]}")
@@ -289,6 +296,7 @@ deploy_stack() { # deploy_stack options…
 if [ -n "$only" ]; then
   make_network
   files=(-c "$here/$only.yml")
+  [ -z "$third" ] || files+=(-c "$here/third-host.yml")
   deploy_stack
   exit 0
 fi

@@ -46,7 +46,8 @@ check_lost() {
     [ "${peer%:*}" != "$address" ] || continue
     if timeout 5 bash -c "exec 3<>/dev/tcp/${peer%:*}/${peer##*:}" 2>/dev/null; then
       fail "the swarm's manager at $peer answers, so that host $lost is not lost; nothing was changed." \
-        "If it is to be given up, turn it off first, and take care that it is never turned on again with its data."
+        "If it is to be given up, turn it off first, and take care that it is never turned on again with its data." \
+        "If that address is a third host, run docker swarm leave --force there."
     fi
   done
 }
@@ -111,11 +112,16 @@ check_lost
 check_backup
 ask_whether_sure
 become_manager
+datanodes=("datanode$own")
+if had_third_host; then
+  await_third_host
+  datanodes+=(datanode3)
+fi
 export LANDFALL_MAIN_HOST=$own
 import_metadata
 "$here/deploy.sh" --only storage
-remove_torn_files "datanode$own"
-remove_unknown_blocks "datanode$own"
+remove_torn_files "${datanodes[@]}"
+for datanode in "${datanodes[@]}"; do remove_unknown_blocks "$datanode"; done
 # From here on HDFS is ahead of the copy: record that, so that the old copy is not used again, even if the next steps fail.
 docker run --rm --network none -v "${stack}_secondarynamenode:/checkpoint" --entrypoint touch "$HDFS_IMAGE" /checkpoint/taken-over
 if [ -f "$root/deploy/.env" ]; then

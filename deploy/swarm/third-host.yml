@@ -1,8 +1,12 @@
-# A DataNode on a third host: deploy.sh -f deploy/swarm/third-host.yml. TaskManagers, Spark workers and the hosts' exporter
+# A DataNode on a third host. deploy.sh adds it if a node has the label 3. TaskManagers, Spark workers and the hosts' exporter
 # start by themselves on every host of the swarm.
 version: "3.8"
 
 services:
+  # The empty volume outlasts the swarm. By it take-over.sh knows that its host does not have all blocks.
+  secondarynamenode:
+    volumes: [{type: volume, source: third-host, target: /third-host}]
+
   datanode3:
     image: ${HDFS_IMAGE}
     hostname: datanode3
@@ -25,3 +29,4 @@ services:
 
 volumes:
   datanode3: {}
+  third-host: {}

@@ -16,6 +16,23 @@ namenode_count() { # namenode_count NAME
     sed -n "s/.*\"$1\" : \([0-9]*\).*/\1/p"
 }
 
+had_third_host() { docker volume inspect "${stack}_third-host" >/dev/null 2>&1; }
+
+# Of three hosts, each lacks some blocks. The new swarm therefore needs host 3 before it looks for torn files.
+await_third_host() {
+  local begin=$SECONDS node
+  say "host 3 has blocks that this host lacks. Waiting until you have run this there:"
+  echo "    docker swarm leave --force"
+  docker swarm join-token worker | grep 'docker swarm join'
+  until node=$(docker node ls -q --filter role=worker) && [ -n "$node" ]; do
+    [ $((SECONDS - begin)) -le "$patience" ] ||
+      fail "host 3 has not joined after $patience s; no file was removed. Run take-over.sh again." \
+        "If host 3 is lost too, restore a backup. To go on without its blocks, first run docker volume rm ${stack}_third-host"
+    sleep 1
+  done
+  docker node update --label-add landfall.host=3 "$node" >/dev/null
+}
+
 # "complete" if the NameNode knows every block that there is, else what it waits for. Both are looked at: a DataNode is live
 # before it has reported any block, and the NameNode counts its storages as stale only some seconds later.
 block_reports() { # block_reports DATANODE
@@ -58,9 +75,9 @@ leave_safe_mode() {
 }
 
 # Files whose only blocks were on the lost host, or were removed after the copy was made.
-remove_torn_files() { # remove_torn_files DATANODE
-  local list found
-  await_block_reports "$1"
+remove_torn_files() { # remove_torn_files DATANODE…
+  local datanode list found
+  for datanode in "$@"; do await_block_reports "$datanode"; done
   leave_safe_mode
   list="$root/torn-files-$(date +%Y%m%d-%H%M%S).txt"
   # fsck ends with an error when it has found something.
