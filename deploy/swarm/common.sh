@@ -121,11 +121,15 @@ check_swarm() {
   fi
   has_node "$main" ||
     fail "no node has the label landfall.host=$main: docker node update --label-add landfall.host=$main <node>"
-  has_node "$other" || [ "$main" = 2 ] || [ "$(wc -l <<<"$nodes")" -eq 1 ] ||
+  ! has_node "$other" || return 0
+  if has_node 3; then
+    echo "host $other is missing: the metadata of HDFS have no copy, and no host can take over. Replace it (docs/server/two-hosts.md)"
+    return 0
+  fi
+  [ "$main" = 2 ] || [ "$(wc -l <<<"$nodes")" -eq 1 ] ||
     fail "no node has the label landfall.host=$other: docker node update --label-add landfall.host=$other <node>"
-  has_node "$other" || has_node 3 ||
-    echo "host $main works alone: there is one copy of everything, and nothing goes on while it is down." \
-      "Make backups (docs/server/backup.md), or add a second host (docs/server/two-hosts.md)"
+  echo "host $main works alone: there is one copy of everything, and nothing goes on while it is down." \
+    "Make backups (docs/server/backup.md), or add a second host (docs/server/two-hosts.md)"
 }
 
 # One network for all services. Docker can't change whether an existing one is encrypted.

@@ -16,7 +16,18 @@ namenode_count() { # namenode_count NAME
     sed -n "s/.*\"$1\" : \([0-9]*\).*/\1/p"
 }
 
+# Release 1.2 left no marker. Its three managers still know their nodes when one is lost.
+mark_third_host() { # mark_third_host LOST-HOST
+  { has_node 3 && has_node "$1"; } 2>/dev/null || return 0
+  docker volume create --label "com.docker.stack.namespace=$stack" "${stack}_third-host" >/dev/null
+}
+
 had_third_host() { docker volume inspect "${stack}_third-host" >/dev/null 2>&1; }
+
+fail_without_third_host() { # fail_without_third_host WHY
+  fail "$1; no file was removed. Run take-over.sh again, and let only host 3 join." \
+    "If it is lost too, restore a backup. To go on without its blocks, first run docker volume rm ${stack}_third-host"
+}
 
 # Of three hosts, each lacks some blocks. The new swarm therefore needs host 3 before it looks for torn files.
 await_third_host() {
@@ -25,9 +36,7 @@ await_third_host() {
   echo "    docker swarm leave --force"
   docker swarm join-token worker | grep 'docker swarm join'
   until node=$(docker node ls -q --filter role=worker) && [ -n "$node" ]; do
-    [ $((SECONDS - begin)) -le "$patience" ] ||
-      fail "host 3 has not joined after $patience s; no file was removed. Run take-over.sh again." \
-        "If host 3 is lost too, restore a backup. To go on without its blocks, first run docker volume rm ${stack}_third-host"
+    [ $((SECONDS - begin)) -le "$patience" ] || fail_without_third_host "host 3 has not joined after $patience s"
     sleep 1
   done
   docker node update --label-add landfall.host=3 "$node" >/dev/null
@@ -64,6 +73,13 @@ await_block_reports() { # await_block_reports DATANODE
   done
 }
 
+# A new machine, or host 3 with new disks, has reported all of its blocks too: none.
+check_third_datanode() {
+  local blocks
+  blocks=$(hdfs dfsadmin -report -live 2>/dev/null | sed -n '/^Hostname: datanode3$/,/^Num of Blocks: /s/^Num of Blocks: //p') || true
+  [ "${blocks:-0}" -gt 0 ] || fail_without_third_host "the machine that joined as host 3 has no blocks"
+}
+
 # The NameNode waits for blocks that no DataNode has.
 leave_safe_mode() {
   local begin=$SECONDS
@@ -77,7 +93,10 @@ leave_safe_mode() {
 # Files whose only blocks were on the lost host, or were removed after the copy was made.
 remove_torn_files() { # remove_torn_files DATANODE…
   local datanode list found
-  for datanode in "$@"; do await_block_reports "$datanode"; done
+  for datanode in "$@"; do
+    await_block_reports "$datanode"
+    [ "$datanode" != datanode3 ] || check_third_datanode
+  done
   leave_safe_mode
   list="$root/torn-files-$(date +%Y%m%d-%H%M%S).txt"
   # fsck ends with an error when it has found something.
