@@ -269,7 +269,7 @@ final class DeploymentSteps {
     private void submit(DeployedRelease wanted, String id, Optional<String> state)
             throws IOException, InterruptedException {
         Path jar = releases.fetch(wanted.release()).jar();
-        flink.run(new FlinkRest.Start(jar, wanted.arguments(), Optional.of(id), state, false, false));
+        flink.run(new FlinkRest.Start(jar, wanted.arguments(), id, state, false, false));
     }
 
     /** What runs and how long none did, for people. */

@@ -157,7 +157,7 @@ public final class FlinkRest {
      *
      * @param jar a file of this machine
      * @param arguments of its main method
-     * @param jobId the job's id: 32 hexadecimal digits; a fresh one if empty
+     * @param jobId the job's id: 32 hexadecimal digits. Flink refuses one that it knows
      * @param restoreFrom a savepoint or checkpoint
      * @param mayLoseState whether state that no operator takes is left behind, and not a failure
      * @param claim whether what is restored from becomes the job's own, which deletes it when newer state is there
@@ -165,7 +165,7 @@ public final class FlinkRest {
     public record Start(
             Path jar,
             List<String> arguments,
-            Optional<String> jobId,
+            String jobId,
             Optional<String> restoreFrom,
             boolean mayLoseState,
             boolean claim) {
@@ -183,7 +183,7 @@ public final class FlinkRest {
     public String run(Start start) throws IOException, InterruptedException {
         Map<String, Object> request = new TreeMap<>(Map.of("entryClass", MAIN_CLASS));
         request.put("programArgsList", start.arguments());
-        start.jobId().ifPresent(id -> request.put("jobId", id));
+        request.put("jobId", start.jobId());
         start.restoreFrom().ifPresent(path -> {
             request.put("savepointPath", path);
             request.put("allowNonRestoredState", start.mayLoseState());

@@ -37,6 +37,7 @@ public final class JobControl {
 
     private final FlinkRest flink;
     private final WebHdfs hdfs;
+    private final StartIds ids;
     private final URI root;
     private final Consumer<String> say;
 
@@ -49,6 +50,7 @@ public final class JobControl {
     public JobControl(FlinkRest flink, WebHdfs hdfs, URI root, Consumer<String> say) {
         this.flink = flink;
         this.hdfs = hdfs;
+        this.ids = new StartIds(hdfs);
         this.root = root;
         this.say = say;
     }
@@ -126,7 +128,7 @@ public final class JobControl {
             throws IOException, InterruptedException {
         boolean claim =
                 state.filter(path -> !path.startsWith(root + "/" + SAVEPOINTS)).isPresent();
-        return flink.run(new FlinkRest.Start(jar, arguments, Optional.empty(), state, true, claim));
+        return ids.run(flink, id -> new FlinkRest.Start(jar, arguments, id, state, true, claim));
     }
 
     /** A job that has not begun is not one that can't be restored. */

@@ -3,6 +3,7 @@ package io.landfall.deployer.upgrade;
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.layout.LegacyLayout;
 import io.landfall.deployer.flink.FlinkRest;
+import io.landfall.deployer.flink.StartIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,8 +61,10 @@ public final class LegacyMigration {
             summary().forEach(line -> LOG.info("migration: {}", line));
             return;
         }
-        flink.run(
-                new FlinkRest.Start(jar, List.of(LegacyLayout.JOB), Optional.empty(), Optional.empty(), false, false));
+        new StartIds(hdfs)
+                .run(
+                        flink,
+                        id -> new FlinkRest.Start(jar, List.of(LegacyLayout.JOB), id, Optional.empty(), false, false));
         LOG.info("migrating the data of Landfall 0.1");
     }
 }

@@ -44,7 +44,7 @@ class FlinkRestTest {
                     new JsonHttpClient(),
                     URI.create("http://127.0.0.1:" + jobManager.getAddress().getPort()));
             FlinkRest.Start start =
-                    new FlinkRest.Start(jar, List.of(), Optional.empty(), Optional.empty(), false, false);
+                    new FlinkRest.Start(jar, List.of(), FlinkRest.freshId(), Optional.empty(), false, false);
 
             assertThat(flink.run(start)).isEqualTo("4711");
             assertThatThrownBy(() -> flink.plan(jar, List.of())).hasMessage("no main method");
@@ -77,7 +77,7 @@ class FlinkRestTest {
             FlinkRest flink = new FlinkRest(
                     new JsonHttpClient(),
                     URI.create("http://127.0.0.1:" + jobManager.getAddress().getPort()));
-            flink.run(new FlinkRest.Start(jar, List.of(), Optional.empty(), Optional.empty(), false, false));
+            flink.run(new FlinkRest.Start(jar, List.of(), FlinkRest.freshId(), Optional.empty(), false, false));
             flink.discard(jar);
         } finally {
             jobManager.stop(0);

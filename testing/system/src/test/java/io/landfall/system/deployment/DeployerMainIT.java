@@ -8,7 +8,9 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.DeployerMain;
+import io.landfall.deployer.flink.FlinkRefusalException;
 import io.landfall.deployer.flink.JobControl;
+import io.landfall.deployer.kafka.Topics;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.local.system.LandfallSystem;
 import io.landfall.local.system.Launcher;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +82,47 @@ class DeployerMainIT {
                 deployer.join(DEADLINE.toMillis());
             }
             assertThat(deployer.isAlive()).isFalse();
+        }
+    }
+
+    @Test
+    void startsOneJobWhenAStartIsRepeatedBeforeFlinkListsIt() throws Exception {
+        try (LocalCluster cluster = LocalCluster.in(folder.resolve("var"), Map.of())) {
+            LandfallSystem system = cluster.system();
+            Files.createDirectories(folder.resolve("var/inbox"));
+            new Launcher(system, new Terminal(System.out, System.out, false, false))
+                    .up(List.of("kafka", "namenode", "datanode", "jobmanager", "taskmanager"));
+            Topics.create(cluster.setting(Setting.KAFKA));
+            Path jar = system.settings().home().jobJar();
+            // Under another name, so that the first start does not delete the upload of the second.
+            Path copy = Files.copy(jar, folder.resolve("again.jar"));
+            system.flink().preload(jar);
+            system.flink().preload(copy);
+            JobControl job = system.job(System.out::println);
+            FutureTask<Boolean> first = new FutureTask<>(() -> starts(job, jar));
+            FutureTask<Boolean> second = new FutureTask<>(() -> starts(job, copy));
+
+            new Thread(first).start();
+            await(
+                    "the first start",
+                    () -> first.isDone()
+                            || !system.connections()
+                                    .webHdfs()
+                                    .list("flink/starting")
+                                    .isEmpty());
+            new Thread(second).start();
+
+            assertThat(List.of(first.get(), second.get())).containsExactlyInAnyOrder(true, false);
+            assertThat(system.flink().jobs()).hasSize(1);
+        }
+    }
+
+    private static boolean starts(JobControl job, Path jar) throws Exception {
+        try {
+            return job.start(jar);
+        } catch (FlinkRefusalException e) {
+            System.out.println("refused: " + e.getMessage());
+            return false;
         }
     }
 

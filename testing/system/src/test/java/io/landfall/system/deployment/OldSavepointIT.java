@@ -70,7 +70,7 @@ class OldSavepointIT {
             JobControl job = system.job(System.out::println);
             FlinkRest flink = system.flink();
             Path jar = system.settings().home().jobJar();
-            flink.run(new FlinkRest.Start(jar, List.of(), Optional.empty(), Optional.of(state), false, false));
+            flink.run(new FlinkRest.Start(jar, List.of(), FlinkRest.freshId(), Optional.of(state), false, false));
             await("the job", job::runs);
             await("all files to be sealed", () -> sealed(cluster).size() == FILES);
 
