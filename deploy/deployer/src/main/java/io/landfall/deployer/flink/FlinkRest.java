@@ -19,12 +19,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Flink's REST API, as far as operating the job needs it. */
 public final class FlinkRest {
     private static final Set<String> ENDED = Set.of("FINISHED", "CANCELED", "FAILED");
     private static final String MAIN_CLASS = "io.landfall.job.LandfallJob";
     private static final Duration SUBMISSION = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int REPETITIONS = 15;
 
     private final JsonHttpClient http;
     private final URI jobManager;
@@ -101,7 +105,27 @@ public final class FlinkRest {
 
     /** Flink's description of one job. */
     public JsonNode job(String id) throws IOException, InterruptedException {
-        return http.getJson(address("/jobs/" + id));
+        return fromGraph(address("/jobs/" + id));
+    }
+
+    /**
+     * Flink cancels an answer about a job's graph if another request comes while it takes longer than its cache lasts. The
+     * pauses are random, so that two clients do not go on cancelling each other's answers.
+     */
+    private JsonNode fromGraph(URI uri) throws IOException, InterruptedException {
+        JsonHttpClient.Answer answer = http.get(uri);
+        for (int again = 1; again <= REPETITIONS && isCancelled(answer); again++) {
+            Thread.sleep(ThreadLocalRandom.current().nextLong(again * PAUSE.toMillis()));
+            answer = http.get(uri);
+        }
+        if (!answer.isOk()) {
+            throw new IOException(uri + " answers with status " + answer.status());
+        }
+        return answer.json();
+    }
+
+    private static boolean isCancelled(JsonHttpClient.Answer answer) {
+        return !answer.isOk() && answer.body().contains(CancellationException.class.getName());
     }
 
     /** How often the job was restarted. */
@@ -144,7 +168,7 @@ public final class FlinkRest {
 
     /** The first line of the newest failure of a job, if it had one. */
     public Optional<String> lastFailure(String id) throws IOException, InterruptedException {
-        JsonNode newest = http.getJson(address("/jobs/" + id + "/exceptions"))
+        JsonNode newest = fromGraph(address("/jobs/" + id + "/exceptions"))
                 .path("exceptionHistory")
                 .path("entries")
                 .path(0);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,31 @@ class FlinkRestTest {
                         "DELETE /jars/f0_job.jar",
                         "GET /jars",
                         "DELETE /jars/f0_job.jar");
+    }
+
+    @Test
+    void asksAgainForAJobOnlyIfFlinkHasCancelledItsAnswer() throws Exception {
+        AtomicInteger asked = new AtomicInteger();
+        HttpServer jobManager = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        jobManager.createContext("/jobs/4711", exchange -> {
+            switch (asked.incrementAndGet()) {
+                case 1, 2 -> answer(exchange, 500, "{\"errors\": [\"java.util.concurrent.CancellationException\"]}");
+                case 3 -> answer(exchange, 200, "{\"state\": \"RUNNING\"}");
+                default -> answer(exchange, 500, "{\"errors\": [\"Internal server error.\"]}");
+            }
+        });
+        jobManager.start();
+        try {
+            FlinkRest flink = new FlinkRest(
+                    new JsonHttpClient(),
+                    URI.create("http://127.0.0.1:" + jobManager.getAddress().getPort()));
+
+            assertThat(flink.job("4711").path("state").asText()).isEqualTo("RUNNING");
+            assertThatThrownBy(() -> flink.job("4711")).hasMessageEndingWith("answers with status 500");
+        } finally {
+            jobManager.stop(0);
+        }
+        assertThat(asked).hasValue(4);
     }
 
     private static void answer(HttpExchange exchange, int status, String body) throws IOException {
