@@ -200,11 +200,11 @@ public final class FlinkRest {
     }
 
     /**
-     * Runs a jar. Returns the job's id.
+     * Runs a jar.
      *
      * @throws FlinkRefusalException if Flink answers that it can't
      */
-    public String run(Start start) throws IOException, InterruptedException {
+    public void run(Start start) throws IOException, InterruptedException {
         Map<String, Object> request = new TreeMap<>(Map.of("entryClass", MAIN_CLASS));
         request.put("programArgsList", start.arguments());
         request.put("jobId", start.jobId());
@@ -213,7 +213,7 @@ public final class FlinkRest {
             request.put("allowNonRestoredState", start.mayLoseState());
             request.put("claimMode", start.claim() ? "CLAIM" : "NO_CLAIM");
         });
-        return call(preload(start.jar()), "run", request).path("jobid").asText();
+        call(preload(start.jar()), "run", request);
     }
 
     /**
@@ -227,9 +227,9 @@ public final class FlinkRest {
     }
 
     /** Deletes the jar after use, since anyone who can reach the JobManager could run it. */
-    private JsonNode call(String id, String verb, Map<String, ?> request) throws IOException, InterruptedException {
+    private void call(String id, String verb, Map<String, ?> request) throws IOException, InterruptedException {
         try {
-            return checked(http.send(postJson("/jars/" + id + "/" + verb, request), SUBMISSION));
+            checked(http.send(postJson("/jars/" + id + "/" + verb, request), SUBMISSION));
         } finally {
             delete(id);
         }

@@ -47,7 +47,7 @@ class FlinkRestTest {
             FlinkRest.Start start =
                     new FlinkRest.Start(jar, List.of(), FlinkRest.freshId(), Optional.empty(), false, false);
 
-            assertThat(flink.run(start)).isEqualTo("4711");
+            flink.run(start);
             assertThatThrownBy(() -> flink.plan(jar, List.of())).hasMessage("no main method");
         } finally {
             jobManager.stop(0);

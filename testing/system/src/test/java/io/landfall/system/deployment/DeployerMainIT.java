@@ -121,7 +121,7 @@ class DeployerMainIT {
         try {
             return job.start(jar);
         } catch (FlinkRefusalException e) {
-            System.out.println("refused: " + e.getMessage());
+            assertThat(e).hasMessageContaining("already been submitted");
             return false;
         }
     }
