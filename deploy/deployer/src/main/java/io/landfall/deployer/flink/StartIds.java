@@ -16,7 +16,10 @@ public final class StartIds {
     /** Has an empty file that is named after the job, from before its start until Flink has answered. */
     static final String FOLDER = "flink/starting";
 
-    /** Flink may also refuse the id of a start that has failed, so it is not repeated for ever. */
+    /**
+     * Counts from the last attempt without an answer. Flink may also refuse the id of a start that has failed, so a refusal does
+     * not extend it.
+     */
     private static final Duration REPEATED_FOR = Duration.ofMinutes(3);
 
     private final WebHdfs hdfs;
@@ -38,7 +41,14 @@ public final class StartIds {
                 .map(FlinkRest.Job::id)
                 .toList();
         String id = next(ended, Instant.now());
-        flink.run(start.apply(id));
+        try {
+            flink.run(start.apply(id));
+        } catch (IOException e) {
+            if (!(e instanceof FlinkRefusalException)) {
+                hdfs.setModified(FOLDER + "/" + id, Instant.now());
+            }
+            throw e;
+        }
         forget(id);
         return id;
     }

@@ -18,6 +18,7 @@ public final class FakeWebHdfs implements AutoCloseable {
     private static final String ROOT = "/webhdfs/v1/landfall/";
 
     private final Map<String, String> files = new TreeMap<>();
+    private final Map<String, String> modified = new TreeMap<>();
     private final HttpServer server;
     private volatile boolean safeMode;
 
@@ -71,6 +72,10 @@ public final class FakeWebHdfs implements AutoCloseable {
             files.put(path, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
             return "{}";
         }
+        if (query.startsWith("op=SETTIMES")) {
+            modified.put(path, query.replaceFirst(".*modificationtime=(\\d+).*", "$1"));
+            return "{}";
+        }
         if (query.startsWith("op=RENAME")) {
             String name = query.replaceFirst(".*destination=/landfall/", "").replaceFirst("&.*", "");
             boolean renamed = files.containsKey(path) && !files.containsKey(name);
@@ -93,7 +98,8 @@ public final class FakeWebHdfs implements AutoCloseable {
         }
         String entries = children.entrySet().stream()
                 .map(child -> "{\"pathSuffix\":\"" + child.getKey() + "\",\"type\":\"" + child.getValue()
-                        + "\",\"length\":1,\"modificationTime\":1}")
+                        + "\",\"length\":1,\"modificationTime\":"
+                        + modified.getOrDefault(folder + "/" + child.getKey(), "1") + "}")
                 .collect(Collectors.joining(","));
         return entries.isEmpty() ? "" : "{\"FileStatuses\":{\"FileStatus\":[" + entries + "]}}";
     }
