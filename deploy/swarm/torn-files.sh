@@ -16,9 +16,9 @@ namenode_count() { # namenode_count NAME
     sed -n "s/.*\"$1\" : \([0-9]*\).*/\1/p"
 }
 
-# Release 1.2 left no marker. Its three managers still know their nodes when one is lost.
-mark_third_host() { # mark_third_host LOST-HOST
-  { has_node 3 && has_node "$1"; } 2>/dev/null || return 0
+# Release 1.2 left no marker, but made all three hosts managers. Docker lists those even when two of them are off.
+mark_third_host() {
+  [ "$(docker info --format '{{len .Swarm.RemoteManagers}}')" -ge 3 ] || return 0
   docker volume create --label "com.docker.stack.namespace=$stack" "${stack}_third-host" >/dev/null
 }
 
