@@ -108,7 +108,7 @@ import_metadata() {
   say "the NameNode has read the copy"
 }
 
-mark_third_host
+mark_third_host "$lost"
 check_lost
 check_backup
 ask_whether_sure

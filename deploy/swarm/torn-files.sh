@@ -17,8 +17,10 @@ namenode_count() { # namenode_count NAME
 }
 
 # Release 1.2 left no marker, but made all three hosts managers. Docker lists those even when two of them are off.
-mark_third_host() {
-  [ "$(docker info --format '{{len .Swarm.RemoteManagers}}')" -ge 3 ] || return 0
+# If an admin has since demoted managers to regain a quorum, the old swarm still has the labels of its nodes.
+mark_third_host() { # mark_third_host LOST-HOST
+  [ "$(docker info --format '{{len .Swarm.RemoteManagers}}')" -ge 3 ] ||
+    { has_node 3 && has_node "$1"; } 2>/dev/null || return 0
   docker volume create --label "com.docker.stack.namespace=$stack" "${stack}_third-host" >/dev/null
 }
 
