@@ -1,8 +1,8 @@
 package io.landfall.engine.date;
 
 import io.landfall.contract.reading.Spelling.DateOrder;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.WrittenDate;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.WrittenDate;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

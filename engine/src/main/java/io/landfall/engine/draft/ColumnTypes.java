@@ -6,12 +6,12 @@ import io.landfall.engine.draft.ColumnDraft.DeclaredType;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.layout.row.CellKind;
-import io.landfall.engine.value.ValuesInText;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.bank.BankFormat;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.ShortestDecimal;
+import io.landfall.format.value.ValuesInText;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -3,7 +3,7 @@ package io.landfall.engine.draft;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.layout.row.HeaderKey;
-import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.value.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

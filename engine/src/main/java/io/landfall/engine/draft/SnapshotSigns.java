@@ -6,7 +6,7 @@ import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.engine.history.Revision;
-import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.value.Vocabulary;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

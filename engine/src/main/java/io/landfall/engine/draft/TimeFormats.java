@@ -6,7 +6,7 @@ import io.landfall.contract.dataset.TimeFormat;
 import io.landfall.engine.draft.ColumnDraft.DeclaredType;
 import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.layout.spelling.TimeEvidence;
-import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.value.WrittenTime;
 import java.time.DateTimeException;
 import java.util.Collections;
 import java.util.Comparator;

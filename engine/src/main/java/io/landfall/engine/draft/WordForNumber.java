@@ -2,7 +2,7 @@ package io.landfall.engine.draft;
 
 import io.landfall.engine.draft.ColumnProfile.Sign;
 import io.landfall.engine.question.DraftQuestions;
-import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.value.Vocabulary;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.landfall.engine.layout.sum.Figures;
 import io.landfall.engine.layout.sum.SumFinder;
 import io.landfall.engine.validation.ColumnVector;
 import io.landfall.engine.validation.TypedBatch;
-import io.landfall.engine.value.RowLabels;
+import io.landfall.format.value.RowLabels;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -2,11 +2,11 @@ package io.landfall.engine.layout;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.reading.Table;
-import io.landfall.engine.value.Periods;
-import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Grid;
 import io.landfall.format.sheet.Sheet;
+import io.landfall.format.value.Periods;
+import io.landfall.format.value.Vocabulary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

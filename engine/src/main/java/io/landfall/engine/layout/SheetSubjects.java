@@ -1,6 +1,6 @@
 package io.landfall.engine.layout;
 
-import static io.landfall.engine.value.TitleWords.letters;
+import static io.landfall.format.value.TitleWords.letters;
 
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.CrossTable;
@@ -9,13 +9,13 @@ import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.question.Advice;
 import io.landfall.engine.question.TableQuestions;
-import io.landfall.engine.value.TitleWords;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.value.TitleWords;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;

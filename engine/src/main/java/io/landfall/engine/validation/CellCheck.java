@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.Replacement;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
-import io.landfall.engine.value.SpelledValue;
+import io.landfall.format.value.SpelledValue;
 import java.nio.charset.Charset;
 import java.util.Comparator;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.reading.Conversion;
-import io.landfall.engine.value.SpelledValue;
+import io.landfall.format.value.SpelledValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.Charset;

@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.value.TimeTypes;
+import io.landfall.format.value.TimeTypes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

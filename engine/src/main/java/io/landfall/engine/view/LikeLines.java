@@ -5,7 +5,7 @@ import io.landfall.contract.internal.mark.LinePattern.Trait;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.engine.layout.mark.BodyLine;
 import io.landfall.engine.layout.row.CellKind;
-import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.value.WrittenNumber;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.engine.layout.Reading;
-import io.landfall.engine.value.SideColumns;
-import io.landfall.engine.value.ValuesInText;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.value.SideColumns;
+import io.landfall.format.value.ValuesInText;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

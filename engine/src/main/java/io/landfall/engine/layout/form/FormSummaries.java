@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.form;
 
 import io.landfall.contract.internal.total.Measure.Summary;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

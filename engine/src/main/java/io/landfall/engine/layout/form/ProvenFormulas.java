@@ -2,7 +2,7 @@ package io.landfall.engine.layout.form;
 
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.engine.check.FormArithmetic;
-import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.value.Vocabulary;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -6,7 +6,7 @@ import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.engine.check.FormCells;
-import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.value.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,10 +5,10 @@ import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.PageBreaks;
 import io.landfall.engine.layout.row.Remarks;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.csv.Gaps;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.landfall.engine.layout.header;
 
 import io.landfall.contract.text.SimilarName;
 import io.landfall.engine.layout.row.HeaderKey;
-import io.landfall.engine.value.Periods;
-import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.value.Periods;
+import io.landfall.format.value.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;

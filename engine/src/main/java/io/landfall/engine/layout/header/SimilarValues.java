@@ -2,9 +2,9 @@ package io.landfall.engine.layout.header;
 
 import io.landfall.engine.layout.header.HeaderHistory.Field;
 import io.landfall.engine.layout.row.CellKind;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
-import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
+import io.landfall.format.value.WrittenNumber;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;

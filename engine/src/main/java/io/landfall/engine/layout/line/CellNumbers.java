@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.line;
 
-import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.WrittenNumber;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

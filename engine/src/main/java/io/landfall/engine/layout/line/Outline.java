@@ -2,8 +2,8 @@ package io.landfall.engine.layout.line;
 
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.sum.Sum;
-import io.landfall.engine.value.RowLabels;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.RowLabels;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

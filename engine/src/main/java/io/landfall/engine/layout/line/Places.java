@@ -4,7 +4,7 @@ import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.sum.Clues;
 import io.landfall.engine.layout.sum.Figures;
-import io.landfall.engine.value.RowLabels;
+import io.landfall.format.value.RowLabels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

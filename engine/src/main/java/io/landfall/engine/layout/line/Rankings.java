@@ -2,9 +2,9 @@ package io.landfall.engine.layout.line;
 
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.sum.Sum;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.line;
 
 import io.landfall.engine.layout.sum.Figures;
-import io.landfall.engine.value.RowLabels;
+import io.landfall.format.value.RowLabels;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.DoubleStream;

@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.mark;
 
 import io.landfall.engine.layout.row.HeaderKey;
-import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Vocabulary;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;

@@ -1,13 +1,13 @@
 package io.landfall.engine.layout.row;
 
 import io.landfall.contract.dataset.ColumnType;
-import io.landfall.engine.value.MissingMarks;
-import io.landfall.engine.value.SpelledValue;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.WrittenNumber;
-import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.MissingMarks;
+import io.landfall.format.value.SpelledValue;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.WrittenNumber;
+import io.landfall.format.value.WrittenTime;
 
 /** What a cell looks like. */
 public enum CellKind {

@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.row;
 
-import io.landfall.engine.value.Rounding;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.value.Rounding;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.WrittenNumber;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.landfall.engine.layout.row;
 
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
 import io.landfall.format.record.TypedCells;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

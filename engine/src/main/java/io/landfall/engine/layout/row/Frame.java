@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.row;
 
 import io.landfall.engine.layout.decision.Decisions;
-import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.row;
 
-import io.landfall.engine.value.SpelledValue;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.SpelledValue;
 import java.text.Normalizer;
 import java.util.Locale;
 

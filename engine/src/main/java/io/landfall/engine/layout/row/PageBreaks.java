@@ -1,10 +1,10 @@
 package io.landfall.engine.layout.row;
 
 import io.landfall.contract.reading.LeftOut.Kind;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package io.landfall.engine.layout.row;
 
-import io.landfall.engine.value.TotalLabel;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.TotalLabel;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.row;
 
 import io.landfall.contract.dataset.Column;
-import io.landfall.engine.value.WrittenNumber;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.WrittenNumber;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

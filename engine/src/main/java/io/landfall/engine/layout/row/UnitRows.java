@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.row;
 
-import io.landfall.engine.value.Vocabulary;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Vocabulary;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

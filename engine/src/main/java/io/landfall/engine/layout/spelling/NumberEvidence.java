@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.spelling;
 
-import io.landfall.engine.value.NumberAffix;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.value.NumberAffix;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.WrittenNumber;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

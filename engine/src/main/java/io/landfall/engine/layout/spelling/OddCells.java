@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.spelling;
 
-import io.landfall.engine.value.MissingMarks;
-import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.value.MissingMarks;
+import io.landfall.format.value.Vocabulary;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

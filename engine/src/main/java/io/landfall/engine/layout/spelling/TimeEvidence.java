@@ -1,8 +1,8 @@
 package io.landfall.engine.layout.spelling;
 
 import io.landfall.contract.reading.Spelling.DateOrder;
-import io.landfall.engine.value.WrittenDate;
-import io.landfall.engine.value.WrittenTime;
+import io.landfall.format.value.WrittenDate;
+import io.landfall.format.value.WrittenTime;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.landfall.engine.layout.spelling;
 
 import io.landfall.contract.reading.Spelling.DateOrder;
-import io.landfall.engine.value.SpelledValue;
-import io.landfall.engine.value.WrittenTime;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.SpelledValue;
+import io.landfall.format.value.WrittenTime;
 import java.util.EnumSet;
 import java.util.IntSummaryStatistics;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.spelling;
 
 import io.landfall.contract.dataset.ColumnType;
-import io.landfall.engine.value.WrittenNumber;
+import io.landfall.format.value.WrittenNumber;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;

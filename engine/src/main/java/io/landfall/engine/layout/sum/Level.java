@@ -1,6 +1,6 @@
 package io.landfall.engine.layout.sum;
 
-import io.landfall.engine.value.Rounding;
+import io.landfall.format.value.Rounding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

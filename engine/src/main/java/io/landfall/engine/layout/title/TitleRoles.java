@@ -2,8 +2,8 @@ package io.landfall.engine.layout.title;
 
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.engine.date.TitleDates;
-import io.landfall.engine.value.Vocabulary;
-import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;

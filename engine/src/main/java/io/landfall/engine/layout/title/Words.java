@@ -1,7 +1,7 @@
 package io.landfall.engine.layout.title;
 
 import io.landfall.engine.layout.row.HeaderKey;
-import io.landfall.engine.value.Vocabulary;
+import io.landfall.format.value.Vocabulary;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

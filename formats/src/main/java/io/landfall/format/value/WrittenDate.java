@@ -1,4 +1,4 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
 import io.landfall.contract.reading.Spelling.DateOrder;
 import java.time.LocalDate;

@@ -1,10 +1,10 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.reading.Spelling;
 import io.landfall.contract.reading.Spelling.Trait;
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.LocalDate;

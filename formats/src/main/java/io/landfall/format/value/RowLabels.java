@@ -1,7 +1,7 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
-import io.landfall.engine.value.Vocabulary.Meaning;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,4 +1,4 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
 import static io.landfall.contract.internal.words.WordLists.list;
 import static io.landfall.contract.internal.words.WordLists.lower;

@@ -1,5 +1,5 @@
 /** Numbers, dates and words as people write them. */
 @NullMarked
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
 import org.jspecify.annotations.NullMarked;

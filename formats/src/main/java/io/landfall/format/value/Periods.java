@@ -1,8 +1,8 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.reading.Spelling.DateOrder;
-import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;

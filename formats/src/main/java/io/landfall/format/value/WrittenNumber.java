@@ -1,4 +1,4 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
 import io.landfall.format.record.Row;
 import java.math.BigDecimal;

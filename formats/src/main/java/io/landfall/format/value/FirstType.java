@@ -1,6 +1,6 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
-import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
 import io.landfall.contract.reading.Spelling.Trait;
-import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
 /** The one tolerance between a sum as it is written and the sum of its written parts. */
 public final class Rounding {

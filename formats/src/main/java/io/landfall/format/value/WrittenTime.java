@@ -1,7 +1,7 @@
-package io.landfall.engine.value;
+package io.landfall.format.value;
 
 import io.landfall.contract.reading.Spelling.DateOrder;
-import io.landfall.engine.value.Vocabulary.Meaning;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Optional;
