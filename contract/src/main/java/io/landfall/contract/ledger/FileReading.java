@@ -7,6 +7,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import java.util.ArrayList;
@@ -21,13 +22,16 @@ import java.util.Optional;
  * @param lines its layout, then what was left out, by kind
  * @param answered whether that depends on answers
  * @param checks of its stored rows; a kind that is absent was not checked
+ * @param statement without its places; empty if the file was not audited
  */
 public record FileReading(
         List<Message> lines,
         boolean answered,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Check> checks) {
+        List<Check> checks,
+
+        Optional<Statement> statement) {
 
     /** Shortens the lists. */
     public FileReading {
@@ -36,6 +40,12 @@ public record FileReading(
                 .map(Message::shortened)
                 .toList();
         checks = checks.stream().limit(Check.Kind.values().length).toList();
+        statement = statement.map(Statement::withoutPlaces);
+    }
+
+    /** Without a statement. */
+    public FileReading(List<Message> lines, boolean answered, List<Check> checks) {
+        this(lines, answered, checks, Optional.empty());
     }
 
     /** Without checks. */
@@ -49,7 +59,7 @@ public record FileReading(
         boolean answered = !entry.allAnswers().isEmpty();
         return lines.isEmpty() && !answered && entry.checks().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new FileReading(lines, answered, entry.checks()));
+                : Optional.of(new FileReading(lines, answered, entry.checks(), entry.statement()));
     }
 
     private static List<Message> inWords(TableLayout layout) {

@@ -9,6 +9,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Instant;
@@ -52,6 +53,7 @@ import java.util.TreeMap;
  * @param replaces the entries that end the files which this one replaces; they hold as soon as this entry is written
  * @param replacedBy the file that counts in its place, if that is why it is withdrawn
  * @param checks of the rows that it stores; a kind that is absent was not checked
+ * @param statement what became of its lines and amounts; empty if it was not audited
  */
 public record LedgerEntry(
         FileRef file,
@@ -92,7 +94,9 @@ public record LedgerEntry(
         Optional<Successor> replacedBy,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<Check> checks) {
+        List<Check> checks,
+
+        Optional<Statement> statement) {
     /** Key of the time in {@link #timings()} when the file was found to be complete in the inbox. */
     public static final String ARRIVED = "arrived";
 
@@ -116,6 +120,68 @@ public record LedgerEntry(
         codedNotes = Message.beside(codedNotes, notes);
         companions = List.copyOf(companions);
         parameters = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(parameters)));
+    }
+
+    /** Without a statement. */
+    public LedgerEntry(
+            FileRef file,
+            String unit,
+            Status status,
+            Optional<Failure> failure,
+            long bytes,
+            Instant modified,
+            String sha256,
+            String contractVersion,
+            String contractSha256,
+            Optional<RawCopy> raw,
+            RowCounts rows,
+            Map<String, Long> rejectsByRule,
+            List<RejectedLine> firstRejects,
+            List<RangeResult> ranges,
+            List<String> steps,
+            Map<String, Instant> timings,
+            Optional<Integer> supersedes,
+            List<String> notes,
+            List<KeptCompanion> companions,
+            Map<String, String> parameters,
+            Optional<String> duplicateOf,
+            List<Message> codedNotes,
+            Optional<TableLayout> layout,
+            Map<String, String> answers,
+            Optional<String> sender,
+            List<LedgerEntry> replaces,
+            Optional<Successor> replacedBy,
+            List<Check> checks) {
+        this(
+                file,
+                unit,
+                status,
+                failure,
+                bytes,
+                modified,
+                sha256,
+                contractVersion,
+                contractSha256,
+                raw,
+                rows,
+                rejectsByRule,
+                firstRejects,
+                ranges,
+                steps,
+                timings,
+                supersedes,
+                notes,
+                companions,
+                parameters,
+                duplicateOf,
+                codedNotes,
+                layout,
+                answers,
+                sender,
+                replaces,
+                replacedBy,
+                checks,
+                Optional.empty());
     }
 
     /** Without checks. */
@@ -354,7 +420,8 @@ public record LedgerEntry(
                 sender,
                 replaces,
                 replacedBy,
-                copy.isPresent() ? checks : List.of());
+                copy.isPresent() ? checks : List.of(),
+                statement.filter(any -> copy.isPresent()));
     }
 
     /** What this generation was closed with. The file waits for the answer as long as it has no newer generation. */
@@ -408,6 +475,7 @@ public record LedgerEntry(
         private List<LedgerEntry> replaces = List.of();
         private Optional<Successor> replacedBy = Optional.empty();
         private List<Check> checks = List.of();
+        private Optional<Statement> statement = Optional.empty();
 
         private Builder(UnitRef unit, FileRef file) {
             this.unit = unit;
@@ -482,6 +550,12 @@ public record LedgerEntry(
         /** The checks of its stored rows. */
         public Builder checks(List<Check> results) {
             checks = results;
+            return this;
+        }
+
+        /** What became of its lines and amounts. */
+        public Builder statement(Optional<Statement> audited) {
+            statement = audited;
             return this;
         }
 
@@ -593,7 +667,8 @@ public record LedgerEntry(
                     sender,
                     replaces,
                     replacedBy,
-                    checks);
+                    checks,
+                    statement);
         }
     }
 }

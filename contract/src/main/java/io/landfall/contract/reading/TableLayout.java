@@ -9,6 +9,7 @@ import io.landfall.contract.message.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How one file writes its table. It is found when the file lands and never changes, so that every later reading gives the
@@ -17,7 +18,8 @@ import java.util.Map;
  * @param tables one for each entry of the file or sheet that has rows, in order
  * @param answers the answers that it depends on, by {@link Question#id()}
  * @param rowDigest what release 1.1 compared files by; empty in newer layouts
- * @param checks what the search found about the rows that it took; only the manifest has them
+ * @param checks what the audit found about the rows; only the manifest has them
+ * @param statement the lines that the audit found in no row; only the manifest has it. Empty if each line is a row
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TableLayout(
@@ -26,12 +28,25 @@ public record TableLayout(
         List<Table> tables,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> answers,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String rowDigest,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Check> checks) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Check> checks,
+        Optional<Statement> statement) {
+
     /** Copies the collections. */
     public TableLayout {
         tables = List.copyOf(tables);
         answers = Map.copyOf(answers);
         checks = List.copyOf(checks);
+    }
+
+    /** Without a statement. */
+    public TableLayout(
+            FileFormat format,
+            String charset,
+            List<Table> tables,
+            Map<String, String> answers,
+            String rowDigest,
+            List<Check> checks) {
+        this(format, charset, tables, answers, rowDigest, checks, Optional.empty());
     }
 
     /** Without checks. */
@@ -52,12 +67,17 @@ public record TableLayout(
 
     /** The same layout with other tables. */
     public TableLayout withTables(List<Table> others) {
-        return new TableLayout(format, charset, others, answers, rowDigest, checks);
+        return new TableLayout(format, charset, others, answers, rowDigest, checks, statement);
     }
 
     /** The same layout with other answers. */
     public TableLayout withAnswers(Map<String, String> others) {
-        return new TableLayout(format, charset, tables, others, rowDigest, checks);
+        return new TableLayout(format, charset, tables, others, rowDigest, checks, statement);
+    }
+
+    /** The same layout with the results of an audit. */
+    public TableLayout audited(List<Check> results, Optional<Statement> lines) {
+        return new TableLayout(format, charset, tables, answers, rowDigest, results, lines);
     }
 
     /** As the ledger keeps it: without what only serves the checks, so that equal readings of all releases are equal. */

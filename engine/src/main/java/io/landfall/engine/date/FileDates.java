@@ -191,7 +191,7 @@ public final class FileDates {
         answers.putAll(decisions.used());
         List<Check> checks = Check.combined(Stream.concat(layout.checks().stream(), decisions.checks().stream())
                 .toList());
-        return new TableLayout(layout.format(), layout.charset(), layout.tables(), answers, layout.rowDigest(), checks);
+        return layout.withAnswers(answers).audited(checks, layout.statement());
     }
 
     /** The cell of the date column in a table of a file, from 0, in the column's format. Empty if no date is pinned. */

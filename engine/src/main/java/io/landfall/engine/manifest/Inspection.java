@@ -94,7 +94,13 @@ public record Inspection(
     /** The same with a digest in its layout. */
     public Inspection withRowDigest(String digest) {
         Optional<TableLayout> digested = layout.map(found -> new TableLayout(
-                found.format(), found.charset(), found.tables(), found.answers(), digest, found.checks()));
+                found.format(),
+                found.charset(),
+                found.tables(),
+                found.answers(),
+                digest,
+                found.checks(),
+                found.statement()));
         return new Inspection(charset, header, entries, ranges, notes, companions, digested, parameters, growth);
     }
 

@@ -37,6 +37,7 @@ final class Entries {
                 .ranges(entry.ranges())
                 .steps(entry.steps())
                 .checks(entry.checks())
+                .statement(entry.statement())
                 .codedNotes(entry.codedNotes());
         entry.timings().forEach(copy::time);
         return copy;
@@ -66,6 +67,7 @@ final class Entries {
                 .ranges(entry.ranges())
                 .firstRejects(entry.firstRejects())
                 .checks(entry.checks())
+                .statement(entry.statement())
                 .codedNotes(entry.codedNotes())
                 .failed(entry.failure().orElseThrow());
     }
