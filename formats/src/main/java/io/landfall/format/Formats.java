@@ -22,6 +22,7 @@ import io.landfall.format.record.RecordReader;
 import io.landfall.format.sheet.Book;
 import io.landfall.format.sheet.BookFormat;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.text.ControlBytes;
 import io.landfall.format.xls.XlsFormat;
 import io.landfall.format.xlsx.XlsxFormat;
 import io.landfall.format.xml.XmlFormat;
@@ -29,9 +30,8 @@ import io.landfall.format.xmlss.XmlSpreadsheetFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The list of all formats. */
@@ -54,9 +54,8 @@ public final class Formats {
             new LvmFormat(),
             new CsvFormat());
 
-    /** What people take for tables, by how it begins. */
-    private static final Map<String, Message> NO_TABLES =
-            Map.of("%pdf", Message.of("draft.pdf"), "{\\rtf", Message.of("draft.rich-text"));
+    /** The formats without sheets whose files are no texts. */
+    private static final Set<FileFormat> BINARY = Set.of(FileFormat.PARQUET, FileFormat.AVRO, FileFormat.DBF);
 
     /** The start of OFX 1, which is SGML, and of OFX 2, without spaces. */
     private static final Pattern OFX = Pattern.compile("(?i)OFXHEADER:|(<\\?xml[^>]*>)?<(\\?OFX|OFX>)");
@@ -71,18 +70,38 @@ public final class Formats {
     /**
      * The format of an entry, by its content.
      *
-     * @throws UnreadableFileException if it is a known kind of document that is no table
+     * @throws UnreadableFileException if it is a known kind of file that Landfall does not read
      */
     public static FileFormat recognise(Container container, int entry) throws IOException {
-        String text = Format.printable(new String(container.head(entry), StandardCharsets.ISO_8859_1))
-                .toLowerCase(Locale.ROOT);
-        for (Map.Entry<String, Message> other : NO_TABLES.entrySet()) {
-            if (text.startsWith(other.getKey())) {
-                throw new UnreadableFileException(
-                        "no-table", Message.of("draft.no-table").with("kind", other.getValue()));
-            }
+        FileFormat format = of(container, entry);
+        // Delimited text is judged by all its bytes, when its charset is found. Another text may only seem to begin
+        // here.
+        Optional<UnreadableFileException> refusal = format == FileFormat.XLS
+                ? Optional.empty()
+                : refusal(container.head(entry), format != FileFormat.CSV && isText(format));
+        if (refusal.isPresent()) {
+            throw refusal.get();
         }
-        return of(container, entry);
+        return format;
+    }
+
+    /** The refusal of an entry whose first bytes show a foreign kind of file, or binary content where a text is declared. */
+    public static Optional<UnreadableFileException> foreign(FileFormat declared, Container container, int entry)
+            throws IOException {
+        return refusal(container.head(entry), isText(declared) && isText(of(container, entry)));
+    }
+
+    private static Optional<UnreadableFileException> refusal(byte[] head, boolean mustBeText) {
+        return ForeignFormat.refusal(new String(head, StandardCharsets.ISO_8859_1))
+                .or(() -> mustBeText && ControlBytes.areBinary(head)
+                        ? Optional.of(ControlBytes.refusal())
+                        : Optional.empty());
+    }
+
+    private static boolean isText(FileFormat format) {
+        return format == FileFormat.HTML
+                || format == FileFormat.XML_SPREADSHEET
+                || !(format.hasSheets() || BINARY.contains(format));
     }
 
     /** The same, with delimited text for whatever is of no format. */

@@ -103,6 +103,39 @@ public final class InspectContent {
 
     /** The same, with another way to handle questions. */
     public Inspection inspect(Original original, Decisions.Asker asker) throws IOException {
+        // These would reject each line of any content, and refuse none.
+        boolean takesAnything = contract.format() == FileFormat.JSON_LINES
+                || (contract.format() == FileFormat.CSV
+                        && !contract.csv().header().present());
+        Optional<UnreadableFileException> foreign = takesAnything ? foreign(original) : Optional.empty();
+        if (foreign.isPresent()) {
+            throw foreign.get();
+        }
+        try {
+            return read(original, asker);
+        } catch (UnreadableFileException e) {
+            throw e.question().isPresent() ? e : foreign(original).orElse(e);
+        }
+    }
+
+    /** A file of a kind that Landfall does not read is refused for that, and not for its first symptom. */
+    private Optional<UnreadableFileException> foreign(Original original) throws IOException {
+        try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
+            List<Container.Entry> tables = ZipContent.likelyTables(container.entries());
+            if (tables.size() != 1) {
+                return Optional.empty();
+            }
+            int entry = tables.get(0).number();
+            boolean isRead = Formats.of(container, entry) == FileFormat.XLS
+                    && (contract.format() == FileFormat.XLS
+                            || !DoubtPolicy.of(contract).isStrict());
+            return isRead ? Optional.empty() : Formats.foreign(contract.format(), container, entry);
+        } catch (UnreadableFileException e) {
+            return Optional.empty(); // reading reports the damaged archive, in the words of its format
+        }
+    }
+
+    private Inspection read(Original original, Decisions.Asker asker) throws IOException {
         if (DoubtPolicy.of(contract).isStrict()) {
             return again(original, Optional.empty());
         }

@@ -34,6 +34,7 @@ final class CharsetDetector {
     private final BoundedBytes sample = new BoundedBytes(SAMPLE);
     private final Utf8Validator utf8 = new Utf8Validator();
     private final long[] zeros = new long[2];
+    private final ControlBytes controls = new ControlBytes();
     private long seen;
     private boolean whole;
 
@@ -50,6 +51,7 @@ final class CharsetDetector {
             if (each == 0) {
                 zeros[(int) ((seen + i) & 1)]++;
             }
+            controls.add(each);
             high |= each < 0;
             utf8.add(each);
         }
@@ -117,7 +119,12 @@ final class CharsetDetector {
     /** See {@link TextCharset#candidates}. */
     List<String> candidates(String declared, List<String> expectedWords) throws UnreadableFileException {
         boolean isDeclared = !declared.equals(CsvDialect.FIND_CHARSET) && !TextCharset.isUtf16(declared);
-        if ((zeros[0] + zeros[1]) * ZERO_SHARE > seen) {
+        boolean hasZeros = (zeros[0] + zeros[1]) * ZERO_SHARE > seen;
+        if ((hasZeros ? controls.hasUnusual() : controls.areMany(seen))
+                && !(hasZeros && ControlBytes.mayBeUtf16(sample.array(), sample.length()))) {
+            throw ControlBytes.refusal();
+        }
+        if (hasZeros) {
             return List.of(
                     zeros[0] > zeros[1] ? plausible(StandardCharsets.UTF_16BE) : plausible(StandardCharsets.UTF_16LE));
         }

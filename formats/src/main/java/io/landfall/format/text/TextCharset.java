@@ -82,6 +82,9 @@ public final class TextCharset {
             throws IOException {
         byte[] head = text.readNBytes(MARK_BYTES);
         if (hasMarkOfUtf8(head, head.length) || hasMarkOfUtf16(head, head.length)) {
+            if (hasMarkOfUtf16(head, head.length) && ControlBytes.areBinary(text.readNBytes(ControlBytes.HEAD))) {
+                throw ControlBytes.refusal();
+            }
             return List.of(find(declared, new ByteArrayInputStream(head), expectedWords));
         }
         CharsetDetector detector = new CharsetDetector();

@@ -9,14 +9,16 @@ import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.SourceChannel;
 import io.landfall.format.source.UnreadableFileException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.poifs.filesystem.DirectoryNode;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 
-/** Workbooks of Excel 5 to 2003 (BIFF5 and BIFF8), read by Apache POI record by record. */
+/** Workbooks of Excel 5 to 2003 (BIFF5 and BIFF8) and sheets of earlier versions, read by Apache POI record by record. */
 public final class XlsFormat implements BookFormat {
 
     /** POI holds the file in memory. */
@@ -29,7 +31,7 @@ public final class XlsFormat implements BookFormat {
 
     @Override
     public boolean recognises(Container.Document document, String head) {
-        return document == Container.Document.COMPOUND;
+        return document == Container.Document.COMPOUND || LooseSheet.begins(head);
     }
 
     @Override
@@ -42,6 +44,28 @@ public final class XlsFormat implements BookFormat {
         if (data.length() > (long) MAX_MEGABYTES << 20) {
             throw BookBuilder.tooLarge(Message.of("sheet.limit.megabytes").with("max", MAX_MEGABYTES));
         }
+        if (isLooseSheet(data)) {
+            decodeLooseSheet(data, book);
+        } else {
+            decodeCompound(data, book);
+        }
+    }
+
+    private static boolean isLooseSheet(Original data) throws IOException {
+        try (InputStream in = SourceChannel.stream(data)) {
+            return LooseSheet.begins(new String(in.readNBytes(Long.BYTES), StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    private static void decodeLooseSheet(Original data, BookBuilder book) throws IOException {
+        try (InputStream in = SourceChannel.stream(data)) {
+            byte[] records = LooseSheet.asWorkbook(in.readAllBytes());
+            new XlsRecords(book, OldCharset.of(new ByteArrayInputStream(records)))
+                    .read(new ByteArrayInputStream(records));
+        }
+    }
+
+    private static void decodeCompound(Original data, BookBuilder book) throws IOException {
         CompoundFileCheck.check(data);
         try (InputStream in = SourceChannel.stream(data);
                 POIFSFileSystem files = new POIFSFileSystem(in)) {
