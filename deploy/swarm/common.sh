@@ -5,6 +5,8 @@ shopt -s inherit_errexit
 root="$(cd "$here/../.." && pwd)"
 # shellcheck source=deploy/settings.sh
 . "$root/deploy/settings.sh"
+# shellcheck source=deploy/swarm/image-prefix.sh
+. "$root/deploy/swarm/image-prefix.sh"
 stack=landfall
 parts=(storage messaging processing deployer reporting proxy database collect bot)
 patience=${LANDFALL_PATIENCE:-300} # seconds
@@ -104,8 +106,34 @@ name_images() {
   export POSTGRES_IMAGE=${POSTGRES_IMAGE:-postgres:17} PROXY_IMAGE=${PROXY_IMAGE:-nginx:1.28-alpine}
   for role in hdfs kafka zookeeper flink deployer report publish collect bot chat; do
     variable="${role^^}_IMAGE"
-    [ -n "${!variable:-}" ] || export "$variable=${LANDFALL_IMAGES:-landfall}/$role:${LANDFALL_TAG:-latest}"
+    [ -n "${!variable:-}" ] || export "$variable=$(image_prefix)/$role:${LANDFALL_TAG:-latest}"
+    [[ "${!variable}" != landfall/* ]] ||
+      echo "$variable=${!variable} is a name on Docker Hub, whose image would replace yours; name it landfall.invalid/${!variable#*/} (docs/server/upgrading.md)" >&2
   done
+}
+
+# Prints the name that releases up to 1.3 gave an image, if this host has it only under that name; otherwise the name itself.
+local_name() { # local_name IMAGE
+  local former=landfall/${1#*/}
+  if [[ "$1" == landfall.invalid/* ]] && ! docker image inspect "$1" >/dev/null 2>&1 && docker image inspect "$former" >/dev/null 2>&1; then
+    echo "$former"
+  else
+    echo "$1"
+  fi
+}
+
+# A running service must not be stopped for an image that exists only under its former name.
+refuse_former_names() { # refuse_former_names [role…]
+  local role variable name commands=() roles=("$@")
+  [ "$#" -gt 0 ] || roles=(hdfs kafka zookeeper flink deployer report publish collect bot)
+  for role in "${roles[@]}"; do
+    variable="${role^^}_IMAGE"
+    name=$(local_name "${!variable}")
+    [ "$name" = "${!variable}" ] || commands+=("  docker tag $name ${!variable}")
+  done
+  [ "${#commands[@]}" -eq 0 ] || fail "this host has images only under their former names landfall/<role>; nothing was changed." \
+    "Build the images and load them on every host (docs/server/two-hosts.md). To keep the ones that you have, run this on every host:" \
+    "${commands[@]}"
 }
 
 # Two nodes with a label each, as the guide says, or a single one. The main host also works alone when the other one is lost.

@@ -75,6 +75,7 @@ if [ -n "${LANDFALL_BACKUP:-}" ]; then
 fi
 
 name_images
+[ -n "$dry" ] || refuse_former_names
 
 # Configs can't change under their name, so that each has a hash of its content in it.
 hash_of() { sha256sum <"$1" | sha256sum | cut -c1-12; }

@@ -49,7 +49,7 @@ if [ "$1" = sql ]; then
   password=$(from_root "${LANDFALL_READER_PASSWORD_FILE:-deploy/reader-password}")
   [ -r "$password" ] || fail "LANDFALL_READER_PASSWORD_FILE=$password can't be read; deploy.sh made it on the host that it ran on"
   exec docker run --rm -i "${terminal[@]}" --user "$(id -u)" --network "$stack" --read-only --tmpfs /tmp:exec \
-    -v "$password:/reader-password:ro" -v "$PWD:/answers" --entrypoint /opt/publish/bin/sql "$PUBLISH_IMAGE" "${@:2}"
+    -v "$password:/reader-password:ro" -v "$PWD:/answers" --entrypoint /opt/publish/bin/sql "$(local_name "$PUBLISH_IMAGE")" "${@:2}"
 fi
 # A jar, a contract or the folder of backups of this host is seen in the container under its own name.
 mounts=()
@@ -101,4 +101,4 @@ for argument in "$@"; do
 done
 datasets="$(cd "${LANDFALL_DATASETS:-$root/datasets}" && pwd)"
 exec docker run --rm -i "${terminal[@]}" --network "$stack" --read-only --tmpfs /tmp:exec -v "$datasets:/datasets:ro" \
-  "${mounts[@]}" --entrypoint /opt/deployer/bin/landfall "$DEPLOYER_IMAGE" "${arguments[@]}"
+  "${mounts[@]}" --entrypoint /opt/deployer/bin/landfall "$(local_name "$DEPLOYER_IMAGE")" "${arguments[@]}"

@@ -32,6 +32,7 @@ case "$*" in
 esac
 load_settings
 name_images
+refuse_former_names deployer
 [ -n "${LANDFALL_REMOTE:-}" ] || fail "set LANDFALL_REMOTE in deploy/.env, such as yandex:landfall"
 refuse_open_password LANDFALL_PROXY LANDFALL_PROXY_PASSWORD
 config=$(from_root "${RCLONE_CONFIG:-/etc/landfall/rclone.conf}")
@@ -50,7 +51,9 @@ for contract in "$(from_root "${LANDFALL_DATASETS:-datasets}")"/*.odcs.yaml; do
   [ ! -f "$contract" ] || datasets+=("$(basename "$contract" .odcs.yaml)")
 done
 
-docker run --rm --pull "${LANDFALL_RESOLVE:-always}" "${options[@]}" "$DEPLOYER_IMAGE" check ||
+pull=${LANDFALL_RESOLVE:-always}
+[[ "$DEPLOYER_IMAGE" != landfall.invalid/* ]] || pull=never
+docker run --rm --pull "$pull" "${options[@]}" "$DEPLOYER_IMAGE" check ||
   fail "LANDFALL_REMOTE can't be used on this host; nothing was changed"
 remove
 docker run -d --name "$name" --restart unless-stopped --stop-timeout 40 "${options[@]}" "$DEPLOYER_IMAGE" mount "${datasets[@]}" >/dev/null

@@ -33,6 +33,7 @@ done
 
 load_settings
 name_images
+refuse_former_names
 lost=$(main_host)
 own=$(other_host)
 say() { echo "[$(date +%T)] $*"; }

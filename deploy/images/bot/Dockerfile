@@ -1,5 +1,5 @@
 # The Telegram bot.
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 ADD lib.tar rootfs.tar /
 VOLUME /data

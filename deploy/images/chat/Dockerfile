@@ -1,5 +1,5 @@
 # The local chat, for tests without Telegram.
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 ADD lib.tar rootfs.tar /
 ENTRYPOINT ["/opt/chat/bin/start"]

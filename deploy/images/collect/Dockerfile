@@ -1,5 +1,5 @@
 # What fetches rows from APIs and topics.
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 ADD lib.tar rootfs.tar /
 VOLUME /data

@@ -1,5 +1,5 @@
 # Keeps the streaming job running, and holds its jar. Also has the commands, the nightly backup and the mount of the cloud folder.
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 USER 0
 RUN command -v rclone >/dev/null || { \

@@ -1,5 +1,5 @@
 # Flink: `jobmanager` or `taskmanager`, as in the image flink.
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 ADD lib.tar rootfs.tar /
 ENV FLINK_HOME=/opt/flink HADOOP_CONF_DIR=/opt/hadoop/etc/hadoop

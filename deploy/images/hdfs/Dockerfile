@@ -1,5 +1,5 @@
 # HDFS: `hdfs namenode`, `hdfs secondarynamenode` or `hdfs datanode`, as in the image apache/hadoop.
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 ADD lib.tar rootfs.tar /
 ENV PATH=/opt/hadoop/bin:${PATH} HADOOP_CONF_DIR=/opt/hadoop/etc/hadoop

@@ -1,5 +1,5 @@
 # A Kafka broker and controller (KRaft).
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 ADD lib.tar rootfs.tar /
 ENV PATH=/opt/kafka/bin:${PATH}

@@ -1,5 +1,5 @@
 # What publishes rows, and what answers questions about them.
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 ADD lib.tar rootfs.tar /
 ENTRYPOINT ["/opt/publish/bin/start"]

@@ -1,5 +1,5 @@
 # Spark: `report` (the report service), `master`, `worker` or `history` (the history server).
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 # LibreOffice prints reports as PDF. A base that has it needs no packages.
 USER 0

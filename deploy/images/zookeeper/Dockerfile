@@ -1,5 +1,5 @@
 # ZooKeeper, which holds who leads Flink's cluster.
-ARG BASE=landfall/base
+ARG BASE=landfall.invalid/base
 FROM ${BASE}
 ADD lib.tar rootfs.tar /
 ENV PATH=/opt/zookeeper/bin:${PATH}
