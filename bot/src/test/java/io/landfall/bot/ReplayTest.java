@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka keeps all events: they come again when a part publishes them again, or when the bot's place there is lost. */
 class ReplayTest {
-    private static final Duration MONTH = Duration.ofDays(31);
+    /** Longer than the bot knows an event by its id. */
+    private static final Duration MONTH = Duration.ofDays(33);
 
     @TempDir
     private Path folder;

@@ -9,7 +9,12 @@ import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.upload.SenderInbox;
 import io.landfall.chat.Browser;
 import io.landfall.chat.room.Room;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.event.EventData.CommandResult;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.message.Message;
@@ -28,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -90,6 +96,62 @@ class SenderLinkTest {
         HttpResponse<String> unknown = offices.ask("POST", Offices.PAGE + "/link", "sender=West");
         assertThat(unknown.body()).contains("no sender West");
         assertThat(unknown.headers().firstValue("Landfall-Link")).isEmpty();
+    }
+
+    @Test
+    void staysRevokedWhenKafkaRepeatsItsCommandAfterAMonth() throws Exception {
+        SecretCode code = SecretCode.random();
+        StageEvent made = linkCommand(code, offices.lone.clock.instant());
+        offices.lone.job.take(made);
+        assertThat(get("/send/" + code.text()).statusCode()).isEqualTo(200);
+        offices.lone.clock.pass(Duration.ofDays(20));
+        linked.revoke("North");
+        offices.lone.clock.pass(Duration.ofDays(13));
+        offices.lone.bot.takeEvents().forgetOld();
+
+        offices.lone.job.take(made);
+
+        assertThat(get("/send/" + code.text()).statusCode()).isEqualTo(410);
+    }
+
+    @Test
+    void isRefusedWithAReplyIfItsCommandWaitedAMonth() throws Exception {
+        SecretCode code = SecretCode.random();
+
+        offices.lone.job.take(linkCommand(code, offices.lone.clock.instant().minus(Duration.ofDays(30))));
+
+        assertThat(get("/send/" + code.text()).statusCode()).isEqualTo(410);
+        assertThat(column("select body from outgoing_event where event_id = 'linking-result'"))
+                .singleElement()
+                .asString()
+                .contains("REFUSED", "older than 29 days");
+    }
+
+    @Test
+    void keepsTheRecordedOutcomeWhenItsCommandIsRefusedAsExpired() {
+        Instant now = offices.lone.clock.instant();
+        StageEvent made = linkCommand(SecretCode.random(), now);
+        Command command = (Command) made.data();
+        offices.lone.job.take(made);
+        offices.lone.job.take(StageEvent.of(
+                "linking-result", "linking", StageEvent.BOT, now, new CommandResult("linking", Outcome.DONE, "made")));
+        offices.lone.clock.pass(Duration.ofDays(33));
+        offices.lone.bot.takeEvents().forgetOld();
+
+        offices.lone.job.take(CommandReplays.refusal(made, command, StageEvent.BOT, offices.lone.clock.instant()));
+
+        assertThat(column("select outcome from command_record where command_id = 'linking'"))
+                .containsExactly("DONE");
+    }
+
+    private static StageEvent linkCommand(SecretCode code, Instant sent) {
+        Map<String, String> arguments =
+                Map.of("dataset", Offices.DATASET, "sender", "North", "codeSha256", code.sha256());
+        return StageEvent.of("linking", Offices.DATASET, StageEvent.BOT, sent, new Command("link", arguments, "test"));
+    }
+
+    private List<String> column(String query) {
+        return offices.lone.database.inTransaction(transaction -> transaction.query(query, row -> row.getString(1)));
     }
 
     @Test

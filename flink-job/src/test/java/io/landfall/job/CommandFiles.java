@@ -44,7 +44,7 @@ final class CommandFiles {
         StageEvent event = new StageEvent(
                 id, id, "/test", Instant.EPOCH, EventType.COMMAND.sequence(), new Command(verb, arguments, "test"));
         return new CommandReader(StageEvent.FLINK_JOB)
-                .read(CloudEventCodec.encode(event), Instant.EPOCH)
+                .read(CloudEventCodec.encode(event), Instant.now())
                 .orElseThrow();
     }
 

@@ -70,6 +70,7 @@ public final class ReportService {
                         contracts,
                         settings.path(Setting.REPORTS),
                         Clock.systemUTC()),
+                new CommandReceipts(settings.uri(Setting.HDFS), HADOOP),
                 contracts,
                 Clock.systemUTC());
         CountDownLatch ended = new CountDownLatch(1);

@@ -9,6 +9,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.message.Message;
 import java.time.Clock;
 import java.util.Map;
@@ -55,6 +56,10 @@ public final class OwnCommands implements EventReaction {
         Optional<Verb> verb = Verb.of(command.verb());
         Optional<Handler> handler = verb.map(handlers::get);
         if (handler.isEmpty()) {
+            return;
+        }
+        if (CommandReplays.isExpired(event, clock.instant())) {
+            events.publish(transaction, CommandReplays.refusal(event, command, StageEvent.BOT, clock.instant()));
             return;
         }
         Request request = new Request(verb.orElseThrow(), command.arguments());

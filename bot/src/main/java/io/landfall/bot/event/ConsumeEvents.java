@@ -9,6 +9,7 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -162,8 +163,12 @@ public final class ConsumeEvents implements AutoCloseable {
 
     private Optional<StageEvent> read(ConsumerRecord<byte[], byte[]> record) {
         try {
+            StageEvent event =
+                    CloudEventCodec.decode(deserializer.deserialize(record.topic(), record.headers(), record.value()));
+            // As in the other services, a command has the time of its record: its ce_time may be any time.
+            Instant time = event.type() == EventType.COMMAND ? Instant.ofEpochMilli(record.timestamp()) : event.time();
             return Optional.of(
-                    CloudEventCodec.decode(deserializer.deserialize(record.topic(), record.headers(), record.value())));
+                    new StageEvent(event.id(), event.key(), event.source(), time, event.sequence(), event.data()));
         } catch (RuntimeException e) {
             // Records are external input; the codec and the deserializer refuse it in many ways.
             LOG.error(

@@ -3,10 +3,10 @@ package io.landfall.bot.event;
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.DatabaseException;
 import io.landfall.bot.database.Transaction;
-import io.landfall.bot.outgoing.Chats;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.event.CommandReplays;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -16,10 +16,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes each event once: the note that it was seen and all that it changes are one transaction. The notes are
  * deleted after some time; an event that is repeated later changes nothing, since each table has keys of its own.
+ * A command is {@linkplain CommandReplays expired} by then.
  */
 public final class TakeEvents {
     private static final Logger LOG = LoggerFactory.getLogger(TakeEvents.class);
     private static final Duration BETWEEN_CLEANUPS = Duration.ofHours(1);
+
+    /** Also outlasts the events of files and reports: Kafka removes a day of them when its last one is 30 days old. */
+    private static final Duration NOTES_KEPT = CommandReplays.RECEIPTS_KEPT.plusDays(2);
 
     private final Database database;
     private final LastSeen lastSeen;
@@ -61,7 +65,7 @@ public final class TakeEvents {
     /** Forgets events that are too old to be shown; returns when to do it again. */
     public Duration forgetOld() {
         database.change(transaction -> transaction.update(
-                "delete from seen_event where seen_at < ?", clock.instant().minus(Chats.RECENT)));
+                "delete from seen_event where seen_at < ?", clock.instant().minus(NOTES_KEPT)));
         return BETWEEN_CLEANUPS;
     }
 

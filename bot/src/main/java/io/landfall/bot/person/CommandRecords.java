@@ -7,6 +7,7 @@ import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Clock;
@@ -67,7 +68,8 @@ public final class CommandRecords implements EventReaction {
                 && result.verb().filter(UNRECORDED::contains).isEmpty()) {
             begin(transaction, result.commandId(), event.time());
             transaction.update(
-                    "update command_record set outcome = ?, message = ?, coded = ? where command_id = ?",
+                    "update command_record set outcome = ?, message = ?, coded = ? where command_id = ?"
+                            + (CommandReplays.isExpiry(result) ? " and outcome is null" : ""),
                     result.outcome().name(),
                     result.message(),
                     MessageColumns.coded(result.coded()),

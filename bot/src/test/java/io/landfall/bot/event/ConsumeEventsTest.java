@@ -6,11 +6,13 @@ import io.landfall.bot.TestClock;
 import io.landfall.bot.TestDatabase;
 import io.landfall.bot.TestEvents;
 import io.landfall.bot.database.Database;
+import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,27 @@ class ConsumeEventsTest {
             assertThat(taken).containsExactly(FIRST.id(), SECOND.id());
             assertThat(confirmed(broker)).isEqualTo(2);
             assertThat(consume.isAssigned()).isTrue();
+        }
+    }
+
+    @Test
+    void datesACommandByItsRecord() {
+        TestClock clock = new TestClock();
+        TopicPartition commands = new TopicPartition(EventType.COMMAND.topic(), 0);
+        List<Instant> times = new ArrayList<>();
+        EventReaction reaction = (transaction, event) -> times.add(event.time());
+        try (Database database = TestDatabase.connect(folder);
+                MockConsumer<byte[], byte[]> broker = broker()) {
+            ConsumeEvents consume = new ConsumeEvents(
+                    broker, new TakeEvents(database, new LastSeen(), List.of(reaction), clock), clock);
+            broker.updateBeginningOffsets(Map.of(commands, 0L));
+            broker.rebalance(List.of(commands));
+            Command unlink = new Command("unlink", Map.of("dataset", "sales", "sender", "North"), "script");
+            broker.addRecord(
+                    TestRecords.of(0, StageEvent.of("c", "c", "/own", Instant.EPOCH, unlink), clock.instant()));
+            consume.takeNext();
+
+            assertThat(times).containsExactly(clock.instant());
         }
     }
 

@@ -115,7 +115,7 @@ class TakeEventsTest {
     void forgetsEventsThatAreNoNewsAnyMore() {
         TakeEvents take = taking((transaction, event) -> reacted.add(event.id()));
         take.take(EVENT);
-        clock.pass(Duration.ofDays(29));
+        clock.pass(Duration.ofDays(31));
         take.forgetOld();
         assertThat(TestDatabase.number(database, "select count(*) from seen_event"))
                 .isEqualTo(1);

@@ -7,6 +7,7 @@ import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.RedeployStep;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.deployer.flink.JobControl;
@@ -161,6 +162,13 @@ final class DeployerService {
         if (verb.isEmpty() || log.has(event.id())) {
             return;
         }
+        Optional<Message> known = CommandReplays.isExpired(event, clock.instant())
+                ? Optional.of(CommandReplays.expiry(event, command))
+                : log.refusal(event);
+        if (known.isPresent()) {
+            answer(event.id(), verb.get(), Outcome.REFUSED, known.get(), event.time());
+            return;
+        }
         Optional<Deployment> last = log.last();
         if (last.isEmpty()) {
             refuse(event, verb.get(), Message.of("deploy.never-started"));
@@ -268,6 +276,7 @@ final class DeployerService {
     private void refuse(StageEvent event, DeploymentVerb verb, Message reason)
             throws IOException, InterruptedException {
         LOG.info("refused {} for {}: {}", verb.word(), event.id(), reason);
+        log.addRefusal(event, reason); // its reason may be gone when Kafka delivers the record again
         answer(event.id(), verb, Outcome.REFUSED, reason, event.time());
     }
 

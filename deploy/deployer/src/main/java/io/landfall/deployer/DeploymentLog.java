@@ -1,8 +1,11 @@
 package io.landfall.deployer;
 
+import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +61,16 @@ public final class DeploymentLog {
     /** Whether a command was taken. */
     boolean has(String commandId) {
         return known.stream().anyMatch(step -> step.commandId().equals(commandId));
+    }
+
+    /** Why this record of a command was refused, if it was. */
+    Optional<Message> refusal(StageEvent command) throws IOException, InterruptedException {
+        return hdfs.bytes(CommandReplays.receipt(command)).map(json -> Json.read(json, Message.class));
+    }
+
+    /** Keeps the reason of a refusal among the receipts of commands, which the job's janitor removes. */
+    void addRefusal(StageEvent command, Message reason) throws IOException, InterruptedException {
+        hdfs.writeNew(CommandReplays.receipt(command), Json.bytes(reason));
     }
 
     /**

@@ -28,6 +28,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -119,6 +120,38 @@ class DeployerServiceTest {
                         .contains("REFUSED", "0.9-old is older than 1.2"));
     }
 
+    @Test
+    void refusesARecordAgainAfterTheReasonIsGone() throws Exception {
+        Command old = new Command("rollback", Map.of("release", "0.9-old"), "cli:ann");
+        StageEvent rollback = StageEvent.of("back", "back", "/landfall/cli", NOW, old);
+        assertThatThrownBy(() -> roundWith(rollback)).as("there is no Flink").isInstanceOf(IOException.class);
+        hdfs.put(Layout.RELEASES + "/0.9-old/landfall-flink-job.jar", "jar");
+
+        consumer.seek(COMMANDS, 0);
+        assertThatThrownBy(() -> roundWith(rollback)).as("there is no Flink").isInstanceOf(IOException.class);
+
+        assertThat(new DeploymentLog(hdfs.client()).read()).hasSize(1);
+        assertThat(replies()).hasSize(2).containsOnly(replies().get(0)).allMatch(reply -> reply.contains("REFUSED"));
+    }
+
+    @Test
+    void refusesACommandThatIsAMonthOld() throws Exception {
+        Command savepoint = new Command("savepoint", Map.of(), "cli:ann");
+        StageEvent old = StageEvent.of("old", "old", "/landfall/cli", NOW.minus(Duration.ofDays(30)), savepoint);
+
+        assertThatThrownBy(() -> roundWith(old)).as("there is no Flink").isInstanceOf(IOException.class);
+
+        assertThat(new DeploymentLog(hdfs.client()).read()).hasSize(1);
+        assertThat(replies()).singleElement().asString().contains("REFUSED", "older than 29 days");
+    }
+
+    private List<String> replies() {
+        return producer.history().stream()
+                .map(sent -> Objects.requireNonNull(sent.value().getData()).toBytes())
+                .map(json -> new String(json, StandardCharsets.UTF_8))
+                .toList();
+    }
+
     private static StageEvent command(String id) {
         return new StageEvent(id, id, "/landfall/cli", NOW, 0, new Command("savepoint", Map.of(), "cli:ann"));
     }
@@ -138,7 +171,7 @@ class DeployerServiceTest {
                 COMMANDS.topic(),
                 COMMANDS.partition(),
                 0,
-                NOW.toEpochMilli(),
+                event.time().toEpochMilli(),
                 TimestampType.CREATE_TIME,
                 0,
                 value.length,

@@ -18,7 +18,7 @@ import org.apache.kafka.clients.consumer.OffsetResetStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Commands from Kafka. Once more is harmless: every command is idempotent by its id. */
+/** Commands from Kafka. They may come again: {@link Control} knows a command by its id, and refuses an expired one. */
 public final class CommandSource {
     private static final Logger LOG = LoggerFactory.getLogger(CommandSource.class);
 

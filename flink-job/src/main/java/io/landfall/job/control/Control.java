@@ -7,6 +7,7 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.Hdfs;
@@ -76,6 +77,7 @@ import java.util.concurrent.ExecutorService;
 
 /**
  * All verbs, each command carried out once: its answer is kept on HDFS, and given again when the command comes again.
+ * An {@linkplain CommandReplays expired} command is never carried out, since the janitor may have removed its answer.
  */
 public final class Control {
     private static final Set<Verb> CHANGE_FILES = Set.of(
@@ -232,15 +234,20 @@ public final class Control {
         if (before.isPresent()) {
             return again(event, order, before.get());
         }
+        if (CommandReplays.isExpired(event, clock.instant())) {
+            return new Claims(
+                    List.of(), List.of(CommandReplays.refusal(event, command, StageEvent.FLINK_JOB, clock.instant())));
+        }
         Answer answer = carryOut(order);
         Given receipt = new Given(order.verb(), order.arguments(), answer.outcome(), answer.message(), clock.instant());
         Given kept = commands.keep(event.id(), "answer", receipt, Given.class);
         return claims(event, kept, answer);
     }
 
-    /** Refuses a command, unless it has an answer already. */
+    /** Refuses a command, unless it has an answer already or is expired. */
     Claims refuseAsBusy(StageEvent event, Command command) throws IOException {
-        if (commands.read(event.id(), "answer", Given.class).isPresent()) {
+        if (CommandReplays.isExpired(event, clock.instant())
+                || commands.read(event.id(), "answer", Given.class).isPresent()) {
             return carryOut(event, command);
         }
         Answer busy = Answer.refused(Message.of("command.too-many-waiting")
@@ -271,7 +278,10 @@ public final class Control {
             Given refused = new Given(order.verb(), order.arguments(), Outcome.REFUSED, message, clock.instant());
             return claims(event, refused, Answer.refused(message));
         }
-        boolean repeats = before.outcome() == Outcome.DONE && changesFiles(order);
+        // The janitor may be removing the log of an expired command, without which it would select its files anew.
+        boolean repeats = before.outcome() == Outcome.DONE
+                && changesFiles(order)
+                && !CommandReplays.isExpired(event, clock.instant());
         return claims(event, before, repeats ? carryOut(order) : Answer.done(Message.NONE));
     }
 

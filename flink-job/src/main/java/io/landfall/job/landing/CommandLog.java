@@ -1,9 +1,8 @@
 package io.landfall.job.landing;
 
+import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
-import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.layout.Layout;
 import io.landfall.engine.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.Optional;
@@ -22,7 +21,7 @@ public final class CommandLog {
 
     /** Folder of what is kept of a command, below the HDFS root. */
     public static String folder(String commandId) {
-        return Layout.COMMANDS + "/" + FileRef.idOf("command", commandId);
+        return CommandReplays.folder(commandId);
     }
 
     /** What was kept under a name of ours, if it was. */

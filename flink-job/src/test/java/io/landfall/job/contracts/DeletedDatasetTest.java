@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.ContractReader.Document;
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.FileArrived;
+import io.landfall.contract.event.EventData.Outcome;
+import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
@@ -19,6 +23,7 @@ import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.arrival.FolderAtRest;
 import io.landfall.job.arrival.FolderRules;
 import io.landfall.job.config.JobContracts;
+import io.landfall.job.control.Control;
 import io.landfall.job.control.contracts.DeleteDataset;
 import io.landfall.job.control.janitor.CleanUp;
 import io.landfall.job.control.janitor.Janitor;
@@ -97,6 +102,38 @@ class DeletedDatasetTest {
         assertThat(new ContractStore(hdfs).current().orElseThrow())
                 .extracting(ContractSet::contracts, ContractSet::editedFrom, ContractSet::deleted)
                 .containsExactly(before.contracts(), before.editedFrom(), Map.of());
+    }
+
+    @Test
+    void staysRestoredWhenKafkaRepeatsItsDeletionAfter31Days() throws Exception {
+        fill("sales");
+        Instant now = Instant.now();
+        assertThat(deleteByCommand("old", now).outcome()).isEqualTo(Outcome.DONE);
+        undo("sales");
+        sweep(Duration.ofDays(31), false);
+        assertThat(hdfs.list(Layout.COMMANDS)).isEmpty();
+
+        CommandResult repeated = deleteByCommand("old", now.minus(Duration.ofDays(31)));
+
+        assertThat(new JobContracts(() -> hdfs).datasets()).containsExactly("sales");
+        assertThat(repeated.outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(repeated.message()).contains("delete", "older than 29 days", "give a new one");
+    }
+
+    @Test
+    void isDeletedOnceByACommandThatWaitedFourWeeks() throws Exception {
+        fill("sales");
+        Instant sent = Instant.now().minus(Duration.ofDays(28));
+
+        CommandResult first = deleteByCommand("waited", sent);
+        assertThat(new JobContracts(() -> hdfs).datasets()).isEmpty();
+        undo("sales");
+
+        assertThat(deleteByCommand("waited", sent).message()).isEqualTo(first.message());
+        assertThat(deleteByCommand("waited", sent.minus(Duration.ofDays(2))).outcome())
+                .as("expired, but with its receipt")
+                .isEqualTo(Outcome.DONE);
+        assertThat(new JobContracts(() -> hdfs).datasets()).containsExactly("sales");
     }
 
     @Test
@@ -244,6 +281,22 @@ class DeletedDatasetTest {
 
     private String delete(String dataset) throws Exception {
         return ask(Map.of("dataset", dataset));
+    }
+
+    private CommandResult deleteByCommand(String id, Instant sent) throws Exception {
+        Command command = new Command("delete", Map.of("dataset", "sales"), "test");
+        StageEvent event = StageEvent.of(id, id, "test", sent, command);
+        return job
+                .command(
+                        "sales",
+                        (settings, contracts, threads) ->
+                                Control.connect(settings, contracts, threads).carryOut(event, command))
+                .stream()
+                .map(StageEvent::data)
+                .filter(CommandResult.class::isInstance)
+                .map(CommandResult.class::cast)
+                .findFirst()
+                .orElseThrow();
     }
 
     private String undo(String dataset) throws Exception {

@@ -163,7 +163,7 @@ public final class EventLoop {
         return !records.isEmpty();
     }
 
-    /** One that is served before its turn is served again after a restart, with the same result. */
+    /** One that is served before its turn is read again after a restart, and changes nothing more. */
     private void serve(Waiting record, ExecutorService worker) {
         boolean isInTurn = waiting.isOldest(record);
         Optional<StageEvent> event = waiting.toServe(record);

@@ -23,7 +23,12 @@ public final class KafkaReportService implements AutoCloseable {
 
     /** Connects to Kafka. Processing starts with {@link #run}. */
     public KafkaReportService(
-            String bootstrapServers, ReportJob job, FormCommands forms, Contracts contracts, Clock clock) {
+            String bootstrapServers,
+            ReportJob job,
+            FormCommands forms,
+            ServedCommands served,
+            Contracts contracts,
+            Clock clock) {
         this.job = job;
         this.clock = clock;
         this.events = EventPublisher.onKafka(bootstrapServers);
@@ -35,6 +40,7 @@ public final class KafkaReportService implements AutoCloseable {
                         job::remove,
                         job::outdated,
                         forms,
+                        served,
                         contracts,
                         events,
                         clock,

@@ -1,11 +1,13 @@
 package io.landfall.report.service;
 
+import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.FileWithdrawn;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.form.saved.FormRefusedException;
 import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
@@ -42,6 +44,7 @@ public final class ReportRequestHandler {
     private final Removal removal;
     private final Outdated outdated;
     private final FormCommands forms;
+    private final ServedCommands served;
     private final Contracts contracts;
     private final EventPublisher events;
     private final Clock clock;
@@ -92,6 +95,7 @@ public final class ReportRequestHandler {
             Removal removal,
             Outdated outdated,
             FormCommands forms,
+            ServedCommands served,
             Contracts contracts,
             EventPublisher events,
             Clock clock,
@@ -101,6 +105,7 @@ public final class ReportRequestHandler {
         this.removal = removal;
         this.outdated = outdated;
         this.forms = forms;
+        this.served = served;
         this.contracts = contracts;
         this.events = events;
         this.clock = clock;
@@ -114,6 +119,40 @@ public final class ReportRequestHandler {
      * @throws InterruptedException if the thread is asked to stop
      */
     boolean serve(StageEvent event, Attempts.Store attempts) throws InterruptedException {
+        boolean isServed =
+                event.data() instanceof Command command ? serveOnce(event, command, attempts) : answer(event, attempts);
+        if (isServed) {
+            state.works(Message.of("service.report.running"));
+        }
+        return isServed;
+    }
+
+    /** Skips a record that has its reply: what was refused or has failed then could take effect now. */
+    private boolean serveOnce(StageEvent event, Command command, Attempts.Store attempts) throws InterruptedException {
+        if (CommandReplays.isExpired(event, clock.instant())) {
+            return send(List.of(CommandReplays.refusal(event, command, StageEvent.REPORT_JOB, clock.instant())));
+        }
+        state.resume(attempts.last().published());
+        boolean isAnswered = false;
+        for (Duration pause = firstPause; isOpen(); pause = longer(pause)) {
+            try {
+                isAnswered = isAnswered || served.contains(event) || answer(event, attempts);
+                if (isAnswered) {
+                    served.add(event);
+                }
+                return isAnswered;
+            } catch (IOException e) {
+                LOG.warn("can't read or write the receipt of the command {}", event.id(), e);
+                if (!hasWaitedForInfrastructure(attempts, attempts.last().failed())) {
+                    state.fails(Message.of("service.report.waiting").with("error", ReportFailure.reason(e)));
+                    pause(pause);
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean answer(StageEvent event, Attempts.Store attempts) throws InterruptedException {
         ReportTrigger asked = ReportTrigger.by(event);
         Optional<List<StageEvent>> answer = Optional.of(List.of());
         if (asked instanceof ReportTrigger.Refused refused) {
@@ -129,11 +168,7 @@ public final class ReportRequestHandler {
         } else if (asked instanceof ReportTrigger.Withdrawn withdrawn && !isRemoved(withdrawn.event())) {
             return false;
         }
-        if (answer.isEmpty() || !send(answer.get())) {
-            return false;
-        }
-        state.works(Message.of("service.report.running"));
-        return true;
+        return answer.isPresent() && send(answer.get());
     }
 
     /** The command's result; empty if the handler was closed before. A form whose check ends the process is given up like a report. */

@@ -234,6 +234,7 @@ class EventLoopTest {
                 (file, since) -> {},
                 dataset -> List.of(),
                 (id, command) -> Message.NONE,
+                new ServedInMemory(),
                 new ContractFolder(Path.of("../datasets")),
                 events,
                 Clock.systemUTC(),

@@ -3,12 +3,14 @@ package io.landfall.report.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.ReportFailed;
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.form.saved.FormRefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.ContractFolder;
@@ -23,6 +25,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +41,50 @@ class ReportRequestHandlerTest {
 
     private final SentEvents sent = new SentEvents();
     private final KeptAttempts attempts = new KeptAttempts();
+    private final ServedInMemory served = new ServedInMemory();
+    private final List<String> formCommands = new ArrayList<>();
+
+    @Test
+    void refusesACommandThatIsAMonthOld() throws InterruptedException {
+        desk(SampleEvents::ready, DATASETS).serve(removal(SampleEvents.MADE.minus(Duration.ofDays(30))), attempts);
+
+        assertThat(formCommands).isEmpty();
+        assertThat(sent.events)
+                .singleElement()
+                .extracting(StageEvent::data)
+                .isInstanceOfSatisfying(CommandResult.class, result -> {
+                    assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
+                    assertThat(result.message()).contains("older than 29 days");
+                });
+    }
+
+    @Test
+    void triesARefusedCommandAgainOnlyIfItIsSentAgain() throws InterruptedException {
+        StageEvent first = removal(SampleEvents.MADE.minus(Duration.ofDays(28)));
+        desk(SampleEvents::ready, DATASETS).serve(first, attempts);
+
+        assertThat(desk(SampleEvents::ready, DATASETS).serve(first, attempts)).isTrue();
+        assertThat(formCommands).hasSize(1);
+
+        desk(SampleEvents::ready, DATASETS).serve(removal(SampleEvents.MADE), attempts);
+        assertThat(formCommands).hasSize(2);
+    }
+
+    @Test
+    void waitsForItsReceiptWithoutExecutingACommandAgain() throws InterruptedException {
+        StageEvent command = removal(SampleEvents.MADE);
+        served.failNext(2);
+
+        assertThat(desk(SampleEvents::ready, DATASETS).serve(command, attempts)).isTrue();
+
+        assertThat(formCommands).hasSize(1);
+        assertThat(served.contains(command)).isTrue();
+    }
+
+    private static StageEvent removal(Instant time) {
+        Map<String, String> arguments = Map.of("dataset", "climate-daily", "form", "board", "remove", "true");
+        return StageEvent.of("c-1", "c-1", StageEvent.BOT, time, new Command("form", arguments, "web"));
+    }
 
     @Test
     void publishesTheReportOfASealedFileUnderTheFilesKey() throws InterruptedException {
@@ -259,10 +307,14 @@ class ReportRequestHandlerTest {
                 infrastructure,
                 (file, since) -> {},
                 dataset -> List.of(),
-                (id, command) -> Message.NONE,
+                (id, command) -> {
+                    formCommands.add(id);
+                    throw new FormRefusedException(Message.of("builder.unknown").with("form", "board"));
+                },
+                served,
                 new ContractFolder(datasets),
                 sent,
-                Clock.systemUTC(),
+                Clock.fixed(SampleEvents.MADE, ZoneOffset.UTC),
                 Duration.ofMillis(1));
     }
 

@@ -1,4 +1,4 @@
-/** What released events mean for a history. Internal: these types may change in any release. */
+/** What released events mean for their readers. Internal: these types may change in any release. */
 @NullMarked
 package io.landfall.contract.internal.event;
 

@@ -1,6 +1,7 @@
 package io.landfall.job.control.janitor;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.layout.FileRef;
@@ -37,9 +38,6 @@ import java.util.stream.Collectors;
 public final class Janitor {
     /** Younger things may be being written; clocks of two machines may differ by minutes. */
     static final Duration YOUNGEST = Duration.ofMinutes(10);
-
-    /** A command may come again from Kafka as long as this. */
-    static final Duration RECEIPTS_KEPT = Duration.ofDays(30);
 
     /** Releases up to 1.1 looked contents and sketches up here. */
     private static final String CONTENT = "content";
@@ -115,7 +113,7 @@ public final class Janitor {
                 claims(dataset, now.minus(older), sweep);
             }
         }
-        receipts(now.minus(RECEIPTS_KEPT), sweep);
+        receipts(now.minus(CommandReplays.RECEIPTS_KEPT), sweep);
         shownRows(now.minus(older), sweep);
         withdrawn.erase(now.minus(eraseAfter), now, sweep);
         for (DatasetContract contract : contracts.now().byDataset().values()) {

@@ -1,0 +1,31 @@
+package io.landfall.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.event.EventData.Command;
+import io.landfall.contract.event.StageEvent;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import org.apache.hadoop.conf.Configuration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CommandReceiptsTest {
+    @Test
+    void knowsARecordAfterARestartButNotAnotherOneWithItsId(@TempDir Path root) throws IOException {
+        CommandReceipts first = new CommandReceipts(root.toUri(), new Configuration());
+        first.add(command("../c", 1));
+        first.add(command("../c", 1));
+
+        CommandReceipts second = new CommandReceipts(root.toUri(), new Configuration());
+        assertThat(second.contains(command("../c", 1))).isTrue();
+        assertThat(second.contains(command("../c", 2))).isFalse();
+        assertThat(second.contains(command("d", 1))).isFalse();
+    }
+
+    private static StageEvent command(String id, long millis) {
+        return StageEvent.of(id, id, "/test", Instant.ofEpochMilli(millis), new Command("form", Map.of(), "test"));
+    }
+}
