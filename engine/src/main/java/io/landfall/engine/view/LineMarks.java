@@ -12,6 +12,7 @@ import io.landfall.engine.layout.mark.BodyLine;
 import io.landfall.engine.layout.mark.FieldNames;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.mark.Wording;
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.format.record.RowMarks;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Adds the marks that say what lines are. */
@@ -86,6 +88,54 @@ final class LineMarks {
                 alike.find(head, List.of()).ifPresent(like -> marks.add(Mark.ofLines(kind, like)));
             }
         }
+    }
+
+    /**
+     * Marks some lines as data, by patterns that fit no line but rows. Both sets have the numbers of lines.
+     *
+     * @param rows all lines that shall be rows, these too
+     */
+    void addRows(BitSet wanted, BitSet rows) throws IOException {
+        if (wanted.isEmpty()) {
+            return;
+        }
+        ShownLines shown = ShownLines.of(
+                page,
+                contract,
+                marks,
+                number -> wanted.get(Math.toIntExact(number)) || !rows.get(Math.toIntExact(number)));
+        BitSet examples = shown.where(line -> wanted.get(Math.toIntExact(line.number())));
+        BitSet others = shown.where(line -> !rows.get(Math.toIntExact(line.number())));
+        List<Mark> before = List.copyOf(marks);
+        try {
+            cover(
+                    Mark.Kind.DATA,
+                    shown,
+                    new LikeLines(shown, Mark.Kind.DATA, others),
+                    (BitSet) examples.clone(),
+                    List.of());
+        } catch (InvalidEditException e) {
+            marks.clear();
+            marks.addAll(before);
+            marks.add(Mark.ofLines(
+                    Mark.Kind.DATA, byFilledColumn(shown, examples, others).orElseThrow(() -> e)));
+        }
+    }
+
+    /**
+     * For lines with many labels: the narrowest pattern that only asks for a value in a column. A sum of a later file has its label
+     * first and then numbers, so these columns are no candidates.
+     */
+    private static Optional<LinePattern> byFilledColumn(ShownLines shown, BitSet examples, BitSet others) {
+        List<CellKind> kinds = shown.names().frame().shape().kinds();
+        return IntStream.range(shown.lines().get(examples.nextSetBit(0)).first() + 1, kinds.size())
+                .filter(field -> kinds.get(field) != CellKind.NUMBER)
+                .mapToObj(field -> LinePattern.ANY.labelled(shown.names().name(field), "", "", ""))
+                .filter(like -> {
+                    BitSet lines = shown.matching(like);
+                    return examples.stream().allMatch(lines::get) && !lines.intersects(others);
+                })
+                .min(Comparator.comparingInt(like -> shown.matching(like).cardinality()));
     }
 
     /** One line for each style of the groups that are found without marks. Marks replace that search, so these get marks too. */

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.engine.inspection.ZipContent;
@@ -100,6 +101,11 @@ record Page(
                 && table.syntax().sheet().equals(sheet.map(Sheet::name).orElse(""));
     }
 
+    boolean has(Statement.Place place) {
+        return place.entry() == entry.number()
+                && place.sheet().equals(sheet.map(Sheet::name).orElse(""));
+    }
+
     /** The rows in which a mark searches its title. */
     List<Row> top() throws IOException {
         return sheet.isPresent() ? MarkedSheets.top(MarkedSheets.grid(decoded())) : List.of();
@@ -109,6 +115,11 @@ record Page(
     private Sheet decoded() throws IOException {
         return Formats.book(Formats.of(container, entry.number()), container, entry.number())
                 .sheet(ownName());
+    }
+
+    /** With the table of a contract and its marks. */
+    Opened open(DatasetContract contract) throws IOException {
+        return open(Optional.of(contract), contract.reading().marks());
     }
 
     /** With the table of the contract, or else with that of a draft, or else with none. {@link Outcome} reports why. */

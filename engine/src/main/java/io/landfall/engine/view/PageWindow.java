@@ -16,6 +16,7 @@ import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.format.csv.TextSource;
 import io.landfall.format.record.CellType;
+import io.landfall.format.record.Row;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -58,19 +59,7 @@ final class PageWindow {
             width[0] = Math.min(MAX_COLUMNS, Math.max(width[0], row.extent()));
             boolean isHeader = row.line() >= lines.header() && headerRows[0]++ < lines.headerRows();
             if (row.line() >= request.from() && shown.size() < request.count() && shown.size() * width[0] < MAX_CELLS) {
-                int cells = Math.min(MAX_COLUMNS, row.extent());
-                shown.add(new SheetView.Line(
-                        row.line(),
-                        role(row.line(), isHeader),
-                        row.cells().stream()
-                                .limit(cells)
-                                .map(Outcome::shortened)
-                                .toList(),
-                        IntStream.range(0, cells)
-                                .mapToObj(at -> style(row.type(at)))
-                                .toList(),
-                        new BodyLine(row, false, false).depth(),
-                        row.marks().bold()));
+                shown.add(line(row, role(row.line(), isHeader), MAX_COLUMNS));
             }
             return true;
         });
@@ -86,6 +75,18 @@ final class PageWindow {
                 shown,
                 last[0],
                 isPartial);
+    }
+
+    /** A record with its first cells. */
+    static SheetView.Line line(Row row, Role role, int maxCells) {
+        int cells = Math.min(maxCells, row.extent());
+        return new SheetView.Line(
+                row.line(),
+                role,
+                row.cells().stream().limit(cells).map(Outcome::shortened).toList(),
+                IntStream.range(0, cells).mapToObj(at -> style(row.type(at))).toList(),
+                new BodyLine(row, false, false).depth(),
+                row.marks().bold());
     }
 
     private static Style style(CellType type) {

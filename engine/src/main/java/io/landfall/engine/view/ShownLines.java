@@ -13,6 +13,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +28,12 @@ record ShownLines(FieldNames names, List<BodyLine> lines) {
 
     static ShownLines of(Page page, Optional<DatasetContract> contract, List<Mark> marks, List<Long> chosen)
             throws IOException {
+        return of(page, contract, marks, line -> chosen.stream().anyMatch(number -> Math.abs(number - line) < NEAR));
+    }
+
+    /** The first lines, and the later ones whose numbers pass a test. */
+    static ShownLines of(Page page, Optional<DatasetContract> contract, List<Mark> marks, LongPredicate isNeeded)
+            throws IOException {
         List<Mark> ofTable = Stream.concat(
                         marks.stream().filter(mark -> !mark.mark().isOfLines()), Stream.of(FROM_START))
                 .toList();
@@ -35,9 +42,7 @@ record ShownLines(FieldNames names, List<BodyLine> lines) {
                 MarkedRows.of(opened.body(), opened.frame(), ofTable).leftOut();
         List<BodyLine> lines = new ArrayList<>();
         BodyLine.read(opened.body(), line -> {
-            if (!outside.containsKey(line.number())
-                    && (lines.size() < MAX_LINES
-                            || chosen.stream().anyMatch(number -> Math.abs(number - line.number()) < NEAR))) {
+            if (!outside.containsKey(line.number()) && (lines.size() < MAX_LINES || isNeeded.test(line.number()))) {
                 lines.add(line);
             }
         });

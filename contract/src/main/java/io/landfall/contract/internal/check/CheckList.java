@@ -47,6 +47,13 @@ public record CheckList(List<Check> checks) {
         };
     }
 
+    /** Those that failed or did not run. A statement takes the place of the others. */
+    public List<Check> open() {
+        return checks.stream()
+                .filter(check -> check.state() == State.FAILS || check.state() == State.NOT_CHECKED)
+                .toList();
+    }
+
     /** What passed and what was not checked, on one line; empty if there is neither. */
     public Message withoutFailures() {
         return claims(State.HOLDS, State.NOT_CHECKED);
