@@ -4,10 +4,11 @@
 @param Texts texts
 @param CheckList checks
 @param boolean hasReasonsAbove
+@param boolean hasStatement
 <details id="checks">
   <summary class="${CheckList.word(checks.state())}"><span class="state">${texts.said(checks.title())}</span></summary>
   <table>
-    @for(Check check : checks.checks())
+    @for(Check check : hasStatement ? checks.open() : checks.checks())
       <tr class="${CheckList.word(check.state())}">
         <td><span class="state">${texts.said(CheckList.called(check.state()))}</span></td>
         <td class="text">${texts.said(CheckList.claim(check.kind()))}

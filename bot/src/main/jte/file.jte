@@ -78,7 +78,9 @@
   <%-- A run shows its report and chart before how it was read. --%>
   !{boolean isCharted = file.runVerdict().isPresent() && file.counts() && file.rows().stored() > 0;}
   !{gg.jte.Content reading = @`
-    @if(file.rows().read() > 0)
+    @if(file.known().statement().isPresent())
+      @template.statement.ofFile(texts = texts, person = person, file = file)
+    @elseif(file.rows().read() > 0)
       !{String rows = "/datasets/" + file.file().dataset() + "/rows?version=" + file.stored().key();}
       <dl class="numbers">
         <div><dt>${texts.get("read")}</dt><dd>${texts.number(file.rows().read())}</dd></div>
@@ -89,8 +91,8 @@
         @endif
       </dl>
     @endif
-    @if(file.counts())
-      @template.checks(texts = texts, checks = options.checks(), hasReasonsAbove = asked.isEmpty() && file.known().needsConfirmation())
+    @if(file.counts() && (file.known().statement().isEmpty() || !options.checks().open().isEmpty()))
+      @template.checks(texts = texts, checks = options.checks(), hasStatement = file.known().statement().isPresent(), hasReasonsAbove = asked.isEmpty() && file.known().needsConfirmation())
     @endif
     @if(file.known().hasSheet() && asked.filter(question -> !question.isDoubt()).isEmpty())
       @template.sheet.offer(texts, file.file(), "file")

@@ -1,7 +1,12 @@
 @import io.landfall.bot.receipt.Receipt
+@import io.landfall.bot.text.Texts
+@param Texts texts
 @param Receipt receipt
 <div class="receipt">
   <p><strong>${receipt.headline()}</strong></p>
+  @if(receipt.statement().isPresent())
+    @template.statement.table(texts = texts, shown = receipt.statement().get(), showsCells = true)
+  @endif
   @if(!receipt.lines().isEmpty())
     <table>
       @for(Receipt.Line line : receipt.lines())

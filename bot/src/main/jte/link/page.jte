@@ -21,7 +21,7 @@
     @for(LinkView.Shown file : view.returned())
       <div class="outcome waiting">
         <h2><bdi>${file.file().name()}</bdi></h2>
-        @template.receipt(receipt = file.receipt().get())
+        @template.receipt(texts = texts, receipt = file.receipt().get())
       </div>
     @endfor
   </section>

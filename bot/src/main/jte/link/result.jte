@@ -1,6 +1,7 @@
 @import io.landfall.bot.file.ShownState
 @import io.landfall.bot.file.TextColumns
 @import io.landfall.bot.link.LinkView
+@import io.landfall.bot.receipt.Receipt
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param TextColumns textColumns
@@ -11,9 +12,12 @@
   @if(!shown.file().name().isEmpty())<h2><bdi>${shown.file().name()}</bdi></h2>@endif
   @if(shown.rejects().isPresent())
     <p><strong>${state == ShownState.FAILED ? texts.get("receipt.empty", shown.rejects().get().found().all()) : shown.receipt().get().headline()}</strong></p>
+    @if(shown.receipt().flatMap(Receipt::statement).isPresent())
+      @template.statement.table(texts = texts, shown = shown.receipt().get().statement().get(), showsCells = true)
+    @endif
     @template.link.rows(texts = texts, address = address, rejects = shown.rejects().get())
   @elseif(shown.receipt().isPresent())
-    @template.receipt(receipt = shown.receipt().get())
+    @template.receipt(texts = texts, receipt = shown.receipt().get())
     @if(state == ShownState.FAILED)<p>${texts.get("link.again")}</p>@endif
   @elseif(shown.question().isPresent())
     @template.link.question(texts = texts, textColumns = textColumns, address = address, asked = shown.question().get())

@@ -44,6 +44,7 @@ import io.landfall.bot.report.ReportPages;
 import io.landfall.bot.rows.GridPages;
 import io.landfall.bot.sender.ContactPages;
 import io.landfall.bot.sender.DeliveryPage;
+import io.landfall.bot.sheet.LeftOutPages;
 import io.landfall.bot.sheet.SheetPages;
 import io.landfall.bot.status.HealthRoute;
 import io.landfall.bot.status.SystemPage;
@@ -83,6 +84,7 @@ final class WebFeatures {
                 new SamplePages(parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
                 new RejectPages(parts.database, parts.webCommands, parts.workerAnswers, parts.hdfs, parts.datasets),
                 new SheetPages(parts.database, parts.files, parts.hdfs, parts.inbox, parts.worker, parts.webCommands),
+                new LeftOutPages(parts.database, parts.files, parts.worker, parts.webCommands),
                 new CellPages(parts.datasets, new Lookups(parts.histories, parts.workerAnswers), parts.webCommands),
                 new ContractNotices(parts.datasets, parts.histories, new Lookups(parts.histories, parts.workerAnswers)),
                 this::addLinks,

@@ -20,9 +20,11 @@ import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.Statement;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -153,6 +155,42 @@ class SenderMessagesTest {
         StageEvent event = StageEvent.ofFile(file, offices.lone.clock.instant(), data);
         taken.add(event);
         offices.lone.job.take(event);
+    }
+
+    @Test
+    void aReceiptBeginsWithTheLinesThatWereLeftOut() throws Exception {
+        post("contact", "sender=North&email=north@example.org&receipts=on");
+        at("2026-03-01T13:00");
+        Statement statement = new Statement(
+                List.of("Amount"),
+                List.of(
+                        new Statement.Item(Statement.Kind.COUNTED, 10, List.of(new BigDecimal("10001.00"))),
+                        new Statement.Item(
+                                Statement.Kind.UNPROVEN,
+                                2,
+                                List.of(new BigDecimal("70.50")),
+                                List.of(),
+                                List.of(new Statement.Excerpt("", 12, List.of("<b>Target", "50"))))));
+        ScriptedFiles files = new ScriptedFiles(offices);
+        files.stored(files.entry("North/feb.csv", "North", 10)
+                .checks(List.of(new Check(Check.Kind.OWN_TOTAL, Check.State.NOT_APPLICABLE)))
+                .statement(Optional.of(statement))
+                .build());
+        mails();
+        at("2026-03-01T13:10");
+
+        assertThat(mails())
+                .singleElement()
+                .asString()
+                .containsSubsequence(
+                        "some of its figures are not counted",
+                        "2 lines with 70.50",
+                        "line 12: &lt;b&gt;Target · 50",
+                        "and 1 more",
+                        "In the file: <b>10,071.50</b> (12 lines)",
+                        "left out, not proven: <b>−70.50</b> (2 lines)",
+                        "Counted: <b>10,001.00</b> (10 rows)",
+                        "write to the person");
     }
 
     @Test

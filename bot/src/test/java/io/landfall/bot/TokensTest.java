@@ -19,11 +19,14 @@ import io.landfall.contract.internal.backup.BotCopies;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RawCopy;
+import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.text.SecretCode;
 import io.landfall.contract.text.Sha256;
 import io.landfall.servers.FolderAsHdfs;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigDecimal;
 import java.net.Authenticator;
 import java.net.InetAddress;
 import java.net.PasswordAuthentication;
@@ -256,6 +259,29 @@ class TokensTest {
     }
 
     @Test
+    void theResultHasTheStatementOfItsFile() throws Exception {
+        HttpResponse<String> sent = put(202, "audited.csv?sender=North", "audited");
+        Statement.Item lost = new Statement.Item(
+                Statement.Kind.UNPROVEN,
+                1,
+                List.of(new BigDecimal("70.50")),
+                List.of(),
+                List.of(new Statement.Excerpt("", 5, List.of("Target", "70.50"))));
+        seal(
+                TestEvents.file("North/audited.csv"),
+                "audited",
+                3,
+                Optional.of(new Statement(List.of("Amount"), List.of(lost))));
+
+        JsonNode item = json(get(200, sends, "/uploads/" + json(sent).path("id").asText()))
+                .at("/statement/items/0");
+
+        assertThat(List.of(item.path("kind"), item.at("/amounts/0"), item.at("/excerpts/0/cells/0")))
+                .extracting(JsonNode::textValue)
+                .containsExactly("unproven", "70.50", "Target");
+    }
+
+    @Test
     void theResultIsThatOfTheBytesThatWereSentAndNeverAnEarlierOne() throws Exception {
         String name = "again.csv?sender=North&same=replace";
         FileRef file = TestEvents.file("North/again.csv");
@@ -410,6 +436,10 @@ class TokensTest {
 
     /** Stores a file in the place of the job. It is not published, so readers must select other files. */
     private static void seal(FileRef file, String content, int rows) {
+        seal(file, content, rows, Optional.empty());
+    }
+
+    private static void seal(FileRef file, String content, int rows, Optional<Statement> statement) {
         offices.lone
                 .job
                 .history(Offices.DATASET)
@@ -417,6 +447,8 @@ class TokensTest {
                         .content(
                                 Optional.of(RawCopy.single("raw")),
                                 Sha256.hex(content.getBytes(StandardCharsets.UTF_8)))
+                        .checks(List.of(new Check(Check.Kind.OWN_TOTAL, Check.State.NOT_APPLICABLE)))
+                        .statement(statement)
                         .build());
         offices.lone.job.follow(Offices.DATASET);
     }

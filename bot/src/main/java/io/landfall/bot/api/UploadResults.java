@@ -69,6 +69,7 @@ public final class UploadResults {
                         .put("stored", rows.stored())
                         .put("rejected", rows.quarantined())
                         .put("skipped", rows.skipped()));
+        state.statement().ifPresent(statement -> json.set("statement", statement.json()));
         ArrayNode rejected = json.putArray("firstRejected");
         state.firstRejects()
                 .forEach(row -> rejected.addObject().put("line", row.line()).put("reason", texts.said(row.coded())));

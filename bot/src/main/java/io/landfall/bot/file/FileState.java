@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.FileStatus;
@@ -399,6 +400,21 @@ public record FileState(
                 .flatMap(event -> event.codedNotes().stream())
                 .filter(note -> !RunVerdict.isNote(note))
                 .toList();
+    }
+
+    /** The notes without those that its statement replaces. */
+    public List<Message> notesBesideStatement() {
+        return notes().stream()
+                .filter(note -> statement().isEmpty() || !ShownStatement.replaces(note))
+                .toList();
+    }
+
+    /** What became of its lines and amounts; empty unless it counts and was audited. */
+    public Optional<ShownStatement> statement() {
+        return reading()
+                .flatMap(FileReading::statement)
+                .filter(any -> is(FileStatus.COUNTS, FileStatus.AMBER))
+                .map(ShownStatement::new);
     }
 
     /** What the limits of its contract found; empty if there were none. */

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @param firstRejects the first rejected rows
  * @param content SHA-256 of the file; empty if unknown
  * @param contract version of the contract that it was sealed under; empty if it is not sealed
- * @param notes what its sender should know
+ * @param notes what its sender should know beside its statement
  * @param unusual why it looks unusual
  * @param reading how it was read
  * @param runVerdict of a sealed run, or of another file that had limits
@@ -102,7 +102,9 @@ public record FileView(
                 state.firstRejects(),
                 state.landed().map(EventData.FileLanded::sha256).orElse(""),
                 state.sealed().map(EventData.FileSealed::contractVersion).orElse(""),
-                state.notes().stream().filter(note -> !Unusual.isReason(note)).toList(),
+                state.notesBesideStatement().stream()
+                        .filter(note -> !Unusual.isReason(note))
+                        .toList(),
                 reasons(state),
                 state.reading().orElse(new FileReading(List.of(), false)),
                 state.runVerdict()

@@ -1,15 +1,23 @@
 package io.landfall.bot.receipt;
 
+import io.landfall.contract.internal.check.ShownStatement;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What became of a file, for its sender. All texts are plain, and may quote the file.
  *
+ * @param statement empty unless lines with figures were left out that are no proven sums
  * @param lines rows, period and totals
  * @param remarks what was left out, or why the file was not taken
  * @param isComplete false while period and totals are still to come
  */
-public record Receipt(String headline, List<Line> lines, List<String> remarks, boolean isComplete) {
+public record Receipt(
+        String headline,
+        Optional<ShownStatement> statement,
+        List<Line> lines,
+        List<String> remarks,
+        boolean isComplete) {
     /** Copies the lists. */
     public Receipt {
         lines = List.copyOf(lines);

@@ -7,12 +7,14 @@ import io.landfall.bot.text.Texts;
 import io.landfall.bot.totals.FileTotals;
 import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.total.UnitTotals;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -22,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes receipts. One says nothing about files of other senders: a file that looks unusual beside others is simply stored. */
@@ -43,6 +46,7 @@ public final class ReceiptWriter {
         if (returned.isPresent()) {
             return new Receipt(
                     texts.get("return.headline"),
+                    Optional.empty(),
                     List.of(),
                     List.of(returned.get().comment()),
                     true);
@@ -51,8 +55,11 @@ public final class ReceiptWriter {
         List<Receipt.Line> lines = new ArrayList<>();
         List<Message> remarks = new ArrayList<>(List.of(file.message()));
         boolean isComplete = true;
+        Optional<ShownStatement> statement = file.known().statement().filter(ReceiptWriter::needsReading);
         if (outcome.is(ShownState.STORED, ShownState.PARTLY, ShownState.EMPTY)) {
-            lines.addAll(counts(file.rows(), texts));
+            if (statement.isEmpty()) {
+                lines.addAll(counts(file, texts));
+            }
             remarks.addAll(wrongCells(file));
             remarks.addAll(file.notes());
             Optional<FileTotals> known = totals(file);
@@ -62,30 +69,57 @@ public final class ReceiptWriter {
                     // The lines of a form would push its wrong cells out of sight.
                     .filter(any -> wrongCells(file).isEmpty())
                     .ifPresent(sums -> lines.addAll(figures(file, sums, texts)));
+            statement.ifPresent(shown -> lines.removeAll(totalsIn(shown, texts)));
         }
-        List<String> sentences = remarks.stream()
-                .flatMap(OwnMessages::in)
-                .map(texts::said)
+        List<String> sentences = Stream.concat(
+                        statement.flatMap(ShownStatement::loss).map(any -> texts.get("receipt.lost.advice")).stream(),
+                        remarks.stream().flatMap(OwnMessages::in).map(texts::said))
                 .distinct()
                 .map(ReceiptWriter::sentence)
                 .toList();
+        return new Receipt(
+                headline(file, texts),
+                statement,
+                lines,
+                sentences.isEmpty() && outcome.is(ShownState.FAILED, ShownState.WAITING)
+                        ? List.of(texts.get("receipt.ask"))
+                        : sentences,
+                isComplete);
+    }
+
+    private static String headline(FileView file, Texts texts) {
+        if (!wrongCells(file).isEmpty()) {
+            return texts.get("receipt.wrong-cells");
+        }
         // Without its reasons: a peak may be computed from another dataset.
         String verdict = file.known()
                 .runVerdict()
                 .filter(any -> file.counts())
                 .map(run -> texts.said(run.title()) + ". ")
                 .orElse("");
-        return new Receipt(
-                wrongCells(file).isEmpty()
-                        ? verdict
-                                + texts.get(
-                                        "receipt." + outcome.word(), file.rows().quarantined())
-                        : texts.get("receipt.wrong-cells"),
-                lines,
-                sentences.isEmpty() && outcome.is(ShownState.FAILED, ShownState.WAITING)
-                        ? List.of(texts.get("receipt.ask"))
-                        : sentences,
-                isComplete);
+        boolean hasLoss = outcome(file) == ShownState.STORED
+                && file.known().statement().flatMap(ShownStatement::loss).isPresent();
+        return verdict
+                + (hasLoss
+                        ? texts.get("receipt.lost")
+                        : texts.get(
+                                "receipt." + outcome(file).word(), file.rows().quarantined()));
+    }
+
+    /** Rejected rows have their own place in a receipt, and proven sums need only one line. */
+    private static boolean needsReading(ShownStatement shown) {
+        return shown.statement().items().stream().anyMatch(item -> ShownStatement.canBeTakenBack(item.kind()));
+    }
+
+    /** The totals that would repeat the last line of a statement. */
+    private static List<Receipt.Line> totalsIn(ShownStatement shown, Texts texts) {
+        List<BigDecimal> counted =
+                shown.balance().get(shown.balance().size() - 1).amounts();
+        return IntStream.range(0, Math.min(counted.size(), ReceiptText.MAX_AMOUNTS))
+                .mapToObj(column -> new Receipt.Line(
+                        texts.get("receipt.total", shown.statement().columns().get(column)),
+                        texts.number(counted.get(column))))
+                .toList();
     }
 
     /** Where a form that counts does not add up, unless the owner has confirmed it. */
@@ -115,7 +149,8 @@ public final class ReceiptWriter {
                                 totals.of(contract, file.stored(), file.since().orElse(Instant.EPOCH)));
     }
 
-    private static List<Receipt.Line> counts(RowCounts rows, Texts texts) {
+    private static List<Receipt.Line> counts(FileView file, Texts texts) {
+        RowCounts rows = file.rows();
         List<Receipt.Line> lines = new ArrayList<>();
         lines.add(new Receipt.Line(
                 texts.get("receipt.rows"),
@@ -127,6 +162,13 @@ public final class ReceiptWriter {
         }
         if (rows.skipped() > 0) {
             lines.add(new Receipt.Line(texts.get("receipt.skipped"), texts.number(rows.skipped())));
+        }
+        for (Statement.Kind kind : List.of(Statement.Kind.PROVEN, Statement.Kind.OTHER_TABLES)) {
+            file.known()
+                    .statement()
+                    .flatMap(shown -> shown.statement().item(kind))
+                    .ifPresent(item -> lines.add(new Receipt.Line(
+                            texts.get("receipt." + CheckList.word(kind)), texts.number(item.lines()))));
         }
         return lines;
     }

@@ -187,6 +187,33 @@ components:
           type: object
           required: [read, stored, rejected, skipped]
           properties: {read: {type: integer}, stored: {type: integer}, rejected: {type: integer}, skipped: {type: integer}}
+        statement:
+          type: object
+          description: What became of the lines and amounts of a stored file. Absent if the file was not audited.
+          required: [columns, lines, amounts, items]
+          properties:
+            columns: {type: array, items: {type: string}, description: The titles of the columns of amounts.}
+            lines: {type: integer}
+            amounts: {type: array, items: {type: string}, description: "What the file has in each column, as a decimal."}
+            items:
+              type: array
+              items:
+                type: object
+                required: [kind, lines, amounts, places, excerpts]
+                properties:
+                  kind:
+                    type: string
+                    description: unproven, differing-sums, answered, marked, proven, rejected, changed, counted, headings or other-tables. Later releases may add kinds.
+                  lines: {type: integer}
+                  amounts: {type: array, items: {type: string}}
+                  places: {type: array, items: {type: object}, description: Always empty here.}
+                  excerpts:
+                    type: array
+                    description: The first ten lines.
+                    items:
+                      type: object
+                      required: [sheet, line, cells]
+                      properties: {sheet: {type: string}, line: {type: integer}, cells: {type: array, items: {type: string}}}
         firstRejected:
           type: array
           items: {type: object, required: [line, reason], properties: {line: {type: integer}, reason: {type: string}}}

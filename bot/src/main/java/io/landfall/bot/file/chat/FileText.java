@@ -14,6 +14,7 @@ import io.landfall.bot.receipt.Receipt;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
+import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.ledger.FileReading;
@@ -139,7 +140,7 @@ public final class FileText {
 
     private static void writeRemarks(HtmlText text, FileState state) {
         state.gaps().forEach(gap -> text.line().text("⚠️ ").note(gap).line());
-        List<Message> notes = state.notes().stream()
+        List<Message> notes = state.notesBesideStatement().stream()
                 .filter(note -> !Unusual.isReason(note) && !OwnMessages.isTechnical(note))
                 .toList();
         if (!notes.isEmpty()) {
@@ -273,6 +274,11 @@ public final class FileText {
             text.text(" · ").say("file.rejected", rows.quarantined());
         }
         RuleText.write(text.line(), state.rejects(), titles, MAX_RULES, texts);
+        // While it is unconfirmed, its reasons name the loss.
+        state.statement()
+                .flatMap(ShownStatement::loss)
+                .filter(any -> !state.needsConfirmation())
+                .ifPresent(loss -> text.sentence(loss).line());
     }
 
     /** Without published rows, the history still knows the days. */
