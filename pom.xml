@@ -15,6 +15,7 @@
     <module>samples/simulators</module>
     <module>testing/generator</module>
     <module>formats</module>
+    <module>core/audit</module>
     <module>engine</module>
     <module>flink-job</module>
     <module>testing/servers</module>
@@ -188,6 +189,11 @@
       <dependency>
         <groupId>io.landfall</groupId>
         <artifactId>landfall-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-audit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

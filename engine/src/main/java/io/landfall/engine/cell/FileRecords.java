@@ -73,7 +73,7 @@ public record FileRecords(DatasetContract contract, LandedFile file, Original or
 
     private void read(Predicate<RecordRange> ranges, LongPredicate rows, Consumer<FileRecord> consumer)
             throws IOException {
-        Validation validation = new Validation();
+        Validation validation = Validation.withoutAudit();
         LocalRows.read(file, contract, original, Corrections.NONE, ranges, batch -> {
             RangeContext context = batch.context();
             RowTexts texts = new RowTexts(context.dialect());

@@ -58,7 +58,7 @@ public record RejectedRecords(
 
     /** Passes the rejected rows to a consumer, in their order. */
     public void each(Consumer<Reject> consumer) throws IOException {
-        Validation validation = new Validation();
+        Validation validation = Validation.withoutAudit();
 
         LocalRows.read(file, contract, original, corrections, batch -> {
             CsvDialect dialect = batch.context().dialect();

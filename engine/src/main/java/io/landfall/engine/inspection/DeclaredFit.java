@@ -13,7 +13,6 @@ import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
-import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.layout.decision.Surroundings;
 import io.landfall.engine.layout.header.ColumnPresence;
 import io.landfall.engine.layout.header.TimeScale;
@@ -68,7 +67,7 @@ final class DeclaredFit {
 
     private final DatasetContract contract;
     private final String charset;
-    private final Validation validation = new Validation();
+    private final Validation validation = Validation.withoutAudit();
     private final RowScreen screen;
     private final BatchPool pool = new BatchPool();
 
@@ -170,15 +169,7 @@ final class DeclaredFit {
                 declared.ranges(),
                 notes(contract, declared),
                 List.of(),
-                Optional.of(new TableLayout(
-                        contract.format(),
-                        declared.charset(),
-                        List.of(table.get()),
-                        Map.of(),
-                        "",
-                        contract.format() == FileFormat.CSV
-                                ? FileChecks.ofDeclaredText(contract)
-                                : FileChecks.ofRecords(contract))),
+                Optional.of(new TableLayout(contract.format(), declared.charset(), List.of(table.get()), Map.of())),
                 Map.of()));
     }
 

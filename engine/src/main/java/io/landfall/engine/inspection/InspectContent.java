@@ -1,5 +1,6 @@
 package io.landfall.engine.inspection;
 
+import io.landfall.audit.Findings;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.policy.DoubtPolicy;
@@ -163,6 +164,45 @@ public final class InspectContent {
         }
     }
 
+    /**
+     * Audits a file by a pinned layout, as an earlier release may have stored it. The statement has the rows as they are read, without corrections.
+     * Empty where there are no lines to lose: under a strict contract, without a layout, and for records that name their fields.
+     */
+    public Optional<Findings> audit(Original original, Optional<TableLayout> layout) throws IOException {
+        if (DoubtPolicy.of(contract).isStrict()
+                || layout.filter(FileAudit::hasLines).isEmpty()) {
+            return Optional.empty();
+        }
+        try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
+            Inspection pinned = TableRanges.pinned(contract, container, layout.get(), Long.MAX_VALUE);
+            Findings found = new FileAudit(contract, original, container, pinned, decided(container)).run();
+            return Optional.of(new Findings(
+                    found.faults(),
+                    found.checks(),
+                    found.statement()
+                            .plus(Previews.rows(contract, original, pinned).items())));
+        }
+    }
+
+    /** A layout does not say which of its lines people left out, so a search applies their marks and answers again. */
+    private Decisions decided(Container container) throws IOException {
+        Decisions decisions = new Decisions(answers, Decisions.Asker.ASSUME, surroundings).under(contract);
+        if (!answers.isEmpty()
+                || !decisions.marks().isEmpty()
+                || contract.csv().trailer().isPresent()) {
+            try {
+                new LayoutSearch(contract, container, Long.MAX_VALUE, decisions)
+                        .inspect(new ZipContent(contract).data(container));
+            } catch (UnreadableFileException e) {
+                LOG.info(
+                        "marks and answers no longer apply to a file of dataset {}: {}",
+                        contract.dataset(),
+                        e.getMessage());
+            }
+        }
+        return decisions;
+    }
+
     /** Reads the file by a pinned layout; without one, as its contract declares. */
     public Inspection again(Original original, Optional<TableLayout> layout) throws IOException {
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
@@ -212,7 +252,7 @@ public final class InspectContent {
     private Inspection whole(Original original, Container container, List<Container.Entry> data, Decisions decisions)
             throws IOException {
         DeclaredContent content = new DeclaredContent(contract, rangeBytes);
-        LayoutSearch search = new LayoutSearch(contract, container, rangeBytes, decisions);
+        AuditedSearch search = new AuditedSearch(contract, original, container, rangeBytes);
         FileFormat found = formatOf(container, data);
         // Release 1.0 read no other workbooks than those that a contract declares.
         boolean isNew = found.hasSheets()
@@ -225,7 +265,7 @@ public final class InspectContent {
                         || (contract.format().hasSheets()
                                 && DoubtPolicy.of(contract).findsLayout());
         if (isNew || contract.reading().unpivot().isPresent()) {
-            return search.inspect(data);
+            return search.inspect(data, decisions);
         }
         Inspection declared;
         try {
@@ -236,7 +276,7 @@ public final class InspectContent {
                 throw refusal;
             }
             try {
-                return search.inspect(data);
+                return search.inspect(data, decisions);
             } catch (UnreadableFileException e) {
                 throw e.question().isPresent() || search.explainsBetter() ? e : refusal;
             }
@@ -253,11 +293,11 @@ public final class InspectContent {
             return fitting.get();
         }
         if (DoubtPolicy.of(contract).findsLayout()) {
-            return search.inspect(data);
+            return search.inspect(data, decisions);
         }
         decisions.readAsDeclared();
         try {
-            return search.inspect(data);
+            return search.inspect(data, decisions);
         } catch (UnreadableFileException e) {
             return declared.withNote(Message.of("reading.as-declared").with("cause", e.coded()));
         }

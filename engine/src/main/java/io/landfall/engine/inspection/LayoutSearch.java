@@ -7,7 +7,6 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.template.TemplateLayout;
-import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.layout.BookFinder;
 import io.landfall.engine.layout.RepeatedEntries;
 import io.landfall.engine.layout.TableFinder;
@@ -178,7 +177,7 @@ final class LayoutSearch {
                     records.get().names(),
                     records.get().hasSchema(),
                     layout -> new RecordGrid(() -> Formats.open(contract, container, format, layout)));
-            FileChecks.ofRecords(contract).forEach(decisions::check);
+
             addRecords(entry, format, table);
             TitleParameters.add(
                     parameters, StatedFacts.settle(container, entry.number(), records.get(), decisions), contract);

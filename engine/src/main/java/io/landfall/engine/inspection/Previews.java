@@ -8,7 +8,11 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Statement;
+import io.landfall.contract.sender.Senders;
+import io.landfall.engine.check.AuditedColumns;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.BatchPool;
@@ -110,6 +114,23 @@ final class Previews {
         }
     }
 
+    /** The statement of the rows that an inspection gives. */
+    static Statement rows(DatasetContract contract, Original original, Inspection found) throws IOException {
+        Validation validation = new Validation();
+        List<Statement.Item> items = new ArrayList<>();
+        LocalRows.read(
+                anonymous(original, found, found.ranges()),
+                ofContentAlone(contract),
+                original,
+                Corrections.NONE,
+                batch -> validation
+                        .validate(batch)
+                        .findings()
+                        .audited()
+                        .ifPresent(rows -> items.addAll(rows.statement().items())));
+        return new Statement(AuditedColumns.titles(contract, found.layout()), items);
+    }
+
     /** A file of which only the content is known, with its first entry as the only range. */
     static LandedFile anonymous(Original original, Inspection found) {
         LandedFile.Entry entry = found.entries().get(0);
@@ -173,6 +194,9 @@ final class Previews {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                contract.reading());
+                contract.reading(),
+                Senders.NONE,
+                contract.overview(),
+                Optional.empty());
     }
 }

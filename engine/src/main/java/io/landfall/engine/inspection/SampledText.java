@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the layout of a large text from its head and tail, and its ranges, in one pass. It gives up wherever those two
@@ -227,12 +228,18 @@ final class SampledText {
                 used.put(id, answer);
             }
         });
-        return Optional.of(tables.inspection(
+        Inspection found = tables.inspection(
                         used,
                         decisions.notes(),
                         decisions.checks(),
                         text.matched().parameters())
-                .needing(decisions.growth()));
+                .needing(decisions.growth());
+        List<Row> cells = Stream.of(frame.titles(), frame.header(), frame.units(), rows)
+                .flatMap(List::stream)
+                .toList();
+        return Optional.of(SampleAudit.of(contract, found.layout().orElseThrow(), cells))
+                .filter(audit -> audit.faults().isEmpty())
+                .map(audit -> found.audited(decisions.checks(), Optional.of(audit.statement())));
     }
 
     private List<Row> lastRows(CsvDialect dialect, int wanted) throws IOException {

@@ -47,7 +47,7 @@ public final class SenderInRows {
         }
         DatasetContract alone = Previews.ofContentAlone(contract);
         SampleRows sample = new SampleRows(alone).keeping(Senders.MAX_ROWS);
-        Validation validation = new Validation();
+        Validation validation = Validation.withoutAudit();
         try {
             LocalRows.readWhile(
                     Previews.anonymous(original, found, found.ranges()), alone, original, new BatchPool(), batch -> {

@@ -62,7 +62,8 @@ final class TableRanges {
                             .finish(),
                     seekable);
         }
-        return all.inspection(layout.answers(), List.of(), layout.checks(), Map.of());
+        return all.inspection(layout.answers(), List.of(), List.of(), Map.of())
+                .audited(layout.checks(), layout.statement());
     }
 
     static RecordScanner scanned(TextSource text, long body, long rangeBytes) throws IOException {

@@ -14,6 +14,7 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.reading.Total;
+import io.landfall.engine.check.AuditedRows;
 import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.ColumnSum;
@@ -38,13 +39,15 @@ import java.util.stream.Stream;
  * @param replaced how many cells each replacement changed, by its index
  * @param zeros of the columns that have numbers with leading zeros, by their indexes
  * @param unstored empty if all rows are stored as they were read
+ * @param audited empty if the file is not audited
  */
 public record Findings(
         Map<Integer, ColumnSum> sums,
         Optional<Doubt> doubt,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Long> replaced,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Zeros> zeros,
-        Optional<UnstoredRows> unstored) {
+        Optional<UnstoredRows> unstored,
+        Optional<AuditedRows> audited) {
     /** Nothing. */
     public static final Findings NONE = new Findings(Map.of(), Optional.empty());
 
@@ -74,7 +77,12 @@ public record Findings(
 
     /** Of a sampled file. */
     public Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt) {
-        this(sums, doubt, Map.of(), Map.of(), Optional.empty());
+        this(sums, doubt, Map.of(), Map.of(), Optional.empty(), Optional.empty());
+    }
+
+    /** The same with another {@link #audited}. */
+    public Findings with(AuditedRows rows) {
+        return new Findings(sums, doubt, replaced, zeros, unstored, Optional.of(rows));
     }
 
     /** Whether answers call for a look at every row of a large file. */
@@ -97,7 +105,8 @@ public record Findings(
                 doubt.or(later::doubt),
                 cells,
                 widths,
-                Stream.concat(unstored.stream(), later.unstored.stream()).reduce(UnstoredRows::plus));
+                Stream.concat(unstored.stream(), later.unstored.stream()).reduce(UnstoredRows::plus),
+                Stream.concat(audited.stream(), later.audited.stream()).reduce(AuditedRows::plus));
     }
 
     /**

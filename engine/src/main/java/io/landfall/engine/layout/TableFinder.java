@@ -9,8 +9,8 @@ import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
-import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.LineDecisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.form.FormLines;
 import io.landfall.engine.layout.header.ColumnMatch;
@@ -89,6 +89,7 @@ public final class TableFinder {
                         frame,
                         frame.shape(),
                         new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks),
+                        new LineDecisions(),
                         false,
                         FormLines.kept(body, frame))
                 .account()
@@ -184,17 +185,25 @@ public final class TableFinder {
                 ? body
                 : withoutLast(body, trailer);
         TitleUnit.check(frame, terms);
+        LineDecisions decided = decisions.lines(head.entry(), head.syntax().sheet());
         BodyReading sorted = BodyReading.of(
-                records, frame, shape, decisions, sampled, FormLines.kept(records, shape, columns.ofField(), contract));
+                records,
+                frame,
+                shape,
+                decisions,
+                decided,
+                sampled,
+                FormLines.kept(records, shape, columns.ofField(), contract));
         sorted.account().above(frame, head.firstLine());
         sorted.account().add(blank);
         if (trailer[0].line() > 0) {
             sorted.account().add(new LeftOut(LeftOut.Kind.FOOTER, 1, List.of(trailer[0].line())));
             noteTrailer(trailer[0], shape);
+            LineDecisions.add(decided.marked(), trailer[0].line());
         }
         sorted.account().notes(declaredLines(frame)).forEach(decisions::note);
         sorted.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
-        decisions.check(FileChecks.ofTotal(sorted.total()));
+
         Lines lines = sorted.account().lines(frame);
         Grid rows = without(records, lines);
         UnreadValues.check(rows, frame, columns.ofField(), terms);

@@ -3,6 +3,8 @@ package io.landfall.engine.manifest;
 import io.landfall.contract.dataset.Companion;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.manifest.LandedFile.Entry;
 import io.landfall.format.csv.RecordRange;
@@ -89,6 +91,20 @@ public record Inspection(
             return found.withAnswers(all);
         });
         return new Inspection(charset, header, entries, ranges, notes, companions, answered, parameters, growth);
+    }
+
+    /** The same with the results of an audit in its layout. */
+    public Inspection audited(List<Check> checks, Optional<Statement> statement) {
+        return new Inspection(
+                charset,
+                header,
+                entries,
+                ranges,
+                notes,
+                companions,
+                layout.map(found -> found.audited(checks, statement)),
+                parameters,
+                growth);
     }
 
     /** The same with a digest in its layout. */

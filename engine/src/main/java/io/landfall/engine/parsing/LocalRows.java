@@ -71,30 +71,51 @@ public final class LocalRows {
             BatchPool pool,
             Predicate<SliceBatch> taker)
             throws IOException {
-        UnitSplit split = new UnitSplit(UnitRef.of(file.file()), LocalDate.EPOCH, 0, 1, false, false);
-
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
-            for (RecordRange range : file.ranges()) {
-                if (!wanted.test(range)) {
-                    continue;
-                }
-                RangeContext context = RangeContext.of(
-                        split,
-                        file,
-                        range,
-                        contract,
-                        range.index() == file.ranges().size() - 1);
-                try (BatchReader reader = NameColumns.of(
-                        CorrectedRows.of(SplitReader.open(context, container, pool), context, corrections), context)) {
-                    boolean more = true;
-                    while (more) {
-                        SliceBatch batch = reader.next();
-                        if (!taker.test(batch)) {
-                            return;
-                        }
-                        more = !batch.isLast();
-                        pool.giveBack(batch);
+            read(file, contract, container, corrections, wanted, pool, taker);
+        }
+    }
+
+    /** Passes all batches of some ranges on, from a container that stays open. */
+    public static void read(
+            LandedFile file,
+            DatasetContract contract,
+            Container container,
+            Predicate<RecordRange> wanted,
+            Consumer<SliceBatch> consumer)
+            throws IOException {
+        read(file, contract, container, Corrections.NONE, wanted, new BatchPool(), batch -> {
+            consumer.accept(batch);
+            return true;
+        });
+    }
+
+    private static void read(
+            LandedFile file,
+            DatasetContract contract,
+            Container container,
+            Corrections corrections,
+            Predicate<RecordRange> wanted,
+            BatchPool pool,
+            Predicate<SliceBatch> taker)
+            throws IOException {
+        UnitSplit split = new UnitSplit(UnitRef.of(file.file()), LocalDate.EPOCH, 0, 1, false, false);
+        for (RecordRange range : file.ranges()) {
+            if (!wanted.test(range)) {
+                continue;
+            }
+            RangeContext context = RangeContext.of(
+                    split, file, range, contract, range.index() == file.ranges().size() - 1);
+            try (BatchReader reader = NameColumns.of(
+                    CorrectedRows.of(SplitReader.open(context, container, pool), context, corrections), context)) {
+                boolean more = true;
+                while (more) {
+                    SliceBatch batch = reader.next();
+                    if (!taker.test(batch)) {
+                        return;
                     }
+                    more = !batch.isLast();
+                    pool.giveBack(batch);
                 }
             }
         }

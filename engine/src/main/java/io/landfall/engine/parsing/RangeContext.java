@@ -199,7 +199,14 @@ public record RangeContext(
     }
 
     /** Whether the records are delimited text. */
-    boolean isDelimited() {
+    /** Whether its file is a delimited text. */
+    public boolean isDelimited() {
         return format() == FileFormat.CSV;
+    }
+
+    /** The rows of all ranges of its file. */
+    public long rowsOfFile() {
+        RecordRange last = file.ranges().get(file.ranges().size() - 1);
+        return last.firstRow() + last.rows() - 1;
     }
 }

@@ -3,6 +3,7 @@ package io.landfall.engine.preprocessing;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PreprocessStep;
+import io.landfall.engine.validation.AuditBatch;
 import io.landfall.engine.validation.ColumnVector;
 import io.landfall.engine.validation.TypedBatch;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,11 @@ public final class Preprocessing {
 
     /** The result is valid until the next call. */
     public TypedBatch apply(TypedBatch batch) {
+        AuditBatch.around(batch, () -> runSteps(batch));
+        return batch;
+    }
+
+    private static void runSteps(TypedBatch batch) {
         DatasetContract contract = batch.context().contract();
         List<String> names = contract.columns().stream().map(Column::name).toList();
         for (PreprocessStep step : contract.preprocess()) {
@@ -24,7 +30,6 @@ public final class Preprocessing {
                 scale(batch, (ColumnVector.Doubles) column, scale);
             }
         }
-        return batch;
     }
 
     private static void skipRows(TypedBatch batch, ColumnVector.Texts column, byte[] unwanted) {

@@ -33,11 +33,15 @@ public final class LineQuestions {
         LISTS,
         WHOLE,
         UNPROVEN,
-        PAGES;
+        PAGES,
+        /** The audit finds no proof that they are derived from rows. */
+        LOST,
+        /** The audit finds them to be sums. */
+        TWICE;
 
         private Message text(Message lines) {
             return switch (this) {
-                case SUMS -> Message.of("look.sums").with("lines", lines);
+                case SUMS, TWICE -> Message.of("look.sums").with("lines", lines);
                 case GROUPS, HIGHLIGHTED -> Message.of("look.groups").with("lines", lines);
                 case PARTS -> Message.of("look.parts").with("lines", lines);
                 case RATES -> Message.of("look.rates").with("lines", lines);
@@ -48,6 +52,7 @@ public final class LineQuestions {
                 case LISTS -> Message.of("look.lists").with("lines", lines);
                 case WHOLE -> Message.of("look.whole").with("lines", lines);
                 case UNPROVEN -> Message.of("look.unproven").with("lines", lines);
+                case LOST -> Message.of("audit.question").with("lines", lines);
                 case PAGES -> Message.of("printed.pages").with("lines", lines);
             };
         }

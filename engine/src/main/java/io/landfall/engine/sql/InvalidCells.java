@@ -36,7 +36,7 @@ final class InvalidCells {
     private final TypedFile file;
     private final SqlRequest request;
     private final Set<String> wanted;
-    private final Validation validation = new Validation();
+    private final Validation validation = Validation.withoutAudit();
 
     /**
      * A rejected row.

@@ -6,7 +6,9 @@ import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.check.FileChecks;
 import io.landfall.engine.check.UnstoredRows;
@@ -51,6 +53,7 @@ import java.util.function.Consumer;
  * @param skipped rows that a step or the SQL leaves out
  * @param notes what the file's sender should read, with the verdict of a run
  * @param checks of the stored rows; the notes have the failed ones too
+ * @param statement empty if the file is not audited
  * @param results the rows of the result tables that the file would get
  */
 public record ContractTrial(
@@ -62,6 +65,7 @@ public record ContractTrial(
         Optional<TableLayout> layout,
         List<Message> notes,
         CheckList checks,
+        Optional<Statement> statement,
         Map<String, String> parameters,
         Map<ResultTable, List<Map<String, Optional<Object>>>> results) {
     /** Copies the list. */
@@ -126,10 +130,11 @@ public record ContractTrial(
             }
         } else {
             SampleRows sample = new SampleRows(contract).keeping(kept);
-            validate(contract, file, landed, typed.andThen(batch -> {
-                sample.add(new Preprocessing().apply(batch));
+            validate(contract, file, landed, batch -> {
+                typed.accept(new Preprocessing().apply(batch));
+                sample.add(batch);
                 counts[2] += batch.selected();
-            }));
+            });
             stored = sample;
         }
         List<Violation> sorted = violations.values().stream()
@@ -141,10 +146,13 @@ public record ContractTrial(
             layout = Optional.of(findings[0].judge(layout.get(), landed.header(), contract, notes::add));
         }
         UnstoredRows unstored = findings[0].unstored().orElse(UnstoredRows.NONE);
-        CheckList checks = new CheckList(
-                layout.map(found -> FileChecks.ofStoredRows(found, unstored, counts[0] - counts[2], contract))
-                        .orElse(List.of()));
-        notes.addAll(0, checks.reasons());
+        FileChecks audit = FileChecks.of(
+                contract,
+                layout,
+                findings[0].audited(),
+                unstored,
+                new RowCounts(counts[0], counts[2], counts[1], counts[0] - counts[1] - counts[2]));
+        notes.addAll(0, new CheckList(audit.checks()).reasons());
         try {
             findings[0].judgeZeros(contract, layout.map(TableLayout::answers).orElse(Map.of()), notes::add);
         } catch (UnreadableFileException e) {
@@ -161,7 +169,8 @@ public record ContractTrial(
                 counts[0] - counts[1] - counts[2],
                 layout,
                 notes,
-                checks,
+                new CheckList(audit.checks()),
+                audit.statement(),
                 landed.parameters(),
                 results);
     }

@@ -89,7 +89,7 @@ final class BatchSums {
     }
 
     /** Takes back what people have corrected in stored rows, since the total is that of the file as it came. */
-    private static ColumnSum corrected(SliceBatch batch, int column) {
+    static ColumnSum corrected(SliceBatch batch, int column) {
         String name = batch.context().contract().columns().get(column).name();
         BigDecimal sum = batch.corrections().edits().stream()
                 .filter(edit -> edit.row() >= batch.firstRow() && edit.row() < batch.firstRow() + batch.rows())

@@ -1,10 +1,13 @@
 package io.landfall.engine.validation;
 
+import io.landfall.contract.reading.Statement;
+import io.landfall.engine.check.AuditedRows;
 import io.landfall.engine.key.SeenKeys;
 import io.landfall.engine.layout.Findings;
 import io.landfall.engine.parsing.RangeContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A validated batch: typed columns, a selection of the valid rows, and the rejected rows with reasons. Preprocessing
@@ -59,6 +62,11 @@ public final class TypedBatch {
 
     void found(Findings seen) {
         findings = findings.plus(seen);
+    }
+
+    void restate(UnaryOperator<Statement> change) {
+        AuditedRows rows = findings.audited().orElseThrow();
+        findings = findings.with(new AuditedRows(rows.tally(), change.apply(rows.statement()), rows.checks()));
     }
 
     /** The keys of the split, if it ends here and its file has further splits. The caller closes them. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /** Adds up what rejected and dropped rows hold of the total that their file states, and of the sums of their dataset. */
 final class UnstoredAmounts {
@@ -55,6 +56,23 @@ final class UnstoredAmounts {
                 .forEach((column, field) ->
                         sums.put(columns.get(column).name(), held(batch, rejected, column, field, cells)));
         return Optional.of(new UnstoredRows(rows.cardinality(), amounts, isUncertain, sums));
+    }
+
+    /** What some rows hold of a column. In a row with too many fields, another value may stand in the place of the amount. */
+    static BigDecimal of(SliceBatch batch, BitSet rows, int column, CellCheck cells) {
+        if (rows.isEmpty()) {
+            return BigDecimal.ZERO;
+        }
+        RangeContext context = batch.context();
+        BitSet readable = new BitSet();
+        rows.stream().filter(row -> batch.fieldCount(row) <= context.fields()).forEach(readable::set);
+        return IntStream.range(0, context.fields())
+                .filter(field -> context.columnOfField()[field] == column)
+                .max()
+                .stream()
+                .mapToObj(field -> held(batch, readable, column, field, cells).amount())
+                .findFirst()
+                .orElse(BigDecimal.ZERO);
     }
 
     /** The columns of figures that are wanted, each with its last field: a cross table has several. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Validation {
     private @Nullable Compiled compiled;
     private @Nullable SeenKeys earlier;
+    private boolean audits = true;
 
     /** For any files and splits. */
     public Validation() {}
@@ -27,6 +28,13 @@ public final class Validation {
     /** For one split, which has these keys in common with earlier splits of its file. */
     public Validation(SeenKeys earlier) {
         this.earlier = earlier;
+    }
+
+    /** For rows that are only looked at, and are not going to count. */
+    public static Validation withoutAudit() {
+        Validation validation = new Validation();
+        validation.audits = false;
+        return validation;
     }
 
     /** Everything that the rules of a file depend on. */
@@ -64,11 +72,15 @@ public final class Validation {
         Optional<UnstoredRows> unstored =
                 UnstoredAmounts.in(batch, typed, current.validator().cells());
         if (!replaced.isEmpty() || !zeros.isEmpty() || unstored.isPresent()) {
-            typed.found(new Findings(Map.of(), Optional.empty(), replaced, zeros, unstored));
+            typed.found(new Findings(Map.of(), Optional.empty(), replaced, zeros, unstored, Optional.empty()));
         }
         current.screen()
                 .ifPresent(screen ->
                         typed.found(new Findings(BatchSums.of(batch, typed), screen.contradiction(batch, typed))));
+        if (audits && AuditBatch.applies(batch.context())) {
+            typed.found(Findings.NONE.with(
+                    AuditBatch.of(batch, typed, current.validator().cells())));
+        }
         return typed;
     }
 

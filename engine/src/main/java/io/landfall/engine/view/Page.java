@@ -12,6 +12,7 @@ import io.landfall.engine.layout.BookFinder;
 import io.landfall.engine.layout.GuessedSheets;
 import io.landfall.engine.layout.SheetHead;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.LineDecisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.layout.form.FormLines;
 import io.landfall.engine.layout.header.DeclaredHead;
@@ -57,7 +58,13 @@ record Page(
         /** Sorts the lines of the body, with the given or else the recommended answers. */
         LineAccount sorted(List<Mark> marks) throws IOException {
             return BodyReading.of(
-                            body, frame, frame.shape(), assuming(answers, marks), false, FormLines.kept(body, frame))
+                            body,
+                            frame,
+                            frame.shape(),
+                            assuming(answers, marks),
+                            new LineDecisions(),
+                            false,
+                            FormLines.kept(body, frame))
                     .account();
         }
     }

@@ -75,7 +75,7 @@ final class CorrectedTable {
         BytesOriginal original = new BytesOriginal(content);
         LandedFile file = LocalInspection.inspect(table, name, original, arrivedAt, Map.of());
         List<String> missing = missingInWorkbook(table, file, original);
-        Validation validation = new Validation();
+        Validation validation = Validation.withoutAudit();
         Map<String, List<Row>> rows = new LinkedHashMap<>();
         List<Message> problems = new ArrayList<>();
         LocalRows.read(file, table, original, Corrections.NONE, batch -> {

@@ -167,20 +167,18 @@ final class JudgeFiles {
                 .filter(most -> file.bytes() > most)
                 .ifPresent(most -> notes.add(0, OversizedNote.of(file.bytes(), most)));
         Optional<Failure> question = Optional.empty();
-        List<Check> checks = List.of();
-        List<Message> reasons = List.of();
+        FileChecks audit = FileChecks.NONE;
         try {
             Findings findings = result.findings().orElse(Findings.NONE);
             Map<String, String> all = new HashMap<>(answers);
-            if (file.layout().isPresent()) {
-                TableLayout layout = findings.judge(file.layout().get(), file.header(), contract, notes::add);
-                entry.layout(Optional.of(layout));
-                UnstoredRows unstored = findings.unstored().orElse(UnstoredRows.NONE);
-                checks = FileChecks.ofStoredRows(
-                        layout, unstored, entry.rows().read() - entry.rows().stored(), contract);
-                reasons = FileChecks.reasons(checks, layout, unstored);
-                all.putAll(file.layout().get().answers());
+            Optional<TableLayout> layout = file.layout();
+            if (layout.isPresent()) {
+                all.putAll(layout.get().answers());
+                layout = Optional.of(findings.judge(layout.get(), file.header(), contract, notes::add));
+                entry.layout(layout);
             }
+            audit = FileChecks.of(
+                    contract, layout, findings.audited(), findings.unstored().orElse(UnstoredRows.NONE), entry.rows());
             findings.judgeZeros(contract, all, notes::add);
         } catch (UnreadableFileException e) {
             question = Optional.of(e.failure("sealing"));
@@ -195,8 +193,8 @@ final class JudgeFiles {
             failure = undated(contract, result);
         }
         if (failure.isEmpty()) { // first, since an event has only the first notes
-            entry.checks(checks);
-            notes.addAll(0, isConfirmed ? List.of() : reasons);
+            entry.checks(audit.checks()).statement(audit.statement());
+            notes.addAll(0, isConfirmed ? List.of() : audit.reasons());
             RunVerdict.of(result.warnings()).ifPresent(run -> notes.add(0, run.note()));
         }
         entry.codedNotes(notes);

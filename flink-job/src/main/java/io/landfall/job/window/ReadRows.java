@@ -82,7 +82,7 @@ final class ReadRows extends AbstractStreamOperator<Tuple3<String, Long, double[
     public void open() throws Exception {
         super.open();
         columns = new WindowColumns(contract);
-        rules = new Validation();
+        rules = Validation.withoutAudit();
         steps = new Preprocessing();
         ends = new TopicEnds(broker, AppliedContract.topic(contract).topic());
         lines = new byte[1 << 16];

@@ -25,7 +25,9 @@ class ModulesTest {
     void requestsForTheWorkerLoadWithoutHadoop() throws Exception {
         Path engine = Path.of("../../engine/target/classes");
         List<URL> libraries = new ArrayList<>(List.of(engine.toUri().toURL()));
-        libraries.add(Path.of("../../formats/target/classes").toUri().toURL()); // the bot has both modules
+        for (String module : List.of("formats", "core/audit")) { // the bot has these too
+            libraries.add(Path.of("../..", module, "target/classes").toUri().toURL());
+        }
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             if (!entry.contains("/org/apache/hadoop/")) {
                 libraries.add(Path.of(entry).toUri().toURL());
@@ -49,16 +51,17 @@ class ModulesTest {
     @CsvSource({
         "contract, contract",
         "formats, format contract",
-        "engine, engine format contract",
-        "flink-job, job engine format contract",
+        "core/audit, audit format contract",
+        "engine, engine audit format contract",
+        "flink-job, job engine audit format contract",
         "report-job, report contract",
         "publish, publish format contract",
         "collect, collect format contract",
-        "bot, bot publish engine format contract",
+        "bot, bot publish engine audit format contract",
         "local-chat, chat guard",
         "deploy/deployer, deployer contract",
         "deploy/local, local deployer contract",
-        "cli, cli local deployer job report publish engine format contract"
+        "cli, cli local deployer job report publish engine audit format contract"
     })
     void aModuleUsesOnlyWhatItMayAndItsPackagesHaveNoCycles(String module, String permitted) {
         JavaClasses classes = new ClassFileImporter().importPath(Path.of("../..", module, "target/classes"));

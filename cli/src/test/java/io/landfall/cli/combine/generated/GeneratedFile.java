@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** A true table, and the file that random {@link Habit habits} make of it. The seed decides both. */
 final class GeneratedFile {
@@ -50,6 +51,14 @@ final class GeneratedFile {
             rows.put(sheet.lines.indexOf(row) + 1, values);
         }
         return rows;
+    }
+
+    /** The numbers of the lines that are the sums of several rows. */
+    Set<Long> sums() {
+        return sheet.lines.stream()
+                .filter(line -> line.parts.size() > 1)
+                .map(line -> sheet.lines.indexOf(line) + 1L)
+                .collect(Collectors.toSet());
     }
 
     byte[] content() {

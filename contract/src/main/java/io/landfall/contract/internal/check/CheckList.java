@@ -83,6 +83,9 @@ public record CheckList(List<Check> checks) {
     }
 
     private static Message failure(Check check) {
+        if (isOfAudit(check.detail())) {
+            return check.detail();
+        }
         return switch (check.kind()) {
             case OWN_TOTAL -> Message.of("check.own-total.fails").with("detail", check.detail());
             case NO_SUMS_AMONG_ROWS -> Message.of("check.no-sums.fails").with("detail", check.detail());
@@ -94,6 +97,14 @@ public record CheckList(List<Check> checks) {
             case NOTHING_TWICE -> Message.of("check.nothing-twice.fails").with("detail", check.detail());
             case FOLDER_AGREES -> Message.of("check.folder.fails").with("detail", check.detail());
         };
+    }
+
+    /** The findings of the audit say themselves what to do. */
+    private static boolean isOfAudit(Message detail) {
+        return detail.code().startsWith("audit.")
+                || detail.values().values().stream()
+                        .anyMatch(value -> value instanceof List<?> parts
+                                && parts.stream().anyMatch(part -> part instanceof Message text && isOfAudit(text)));
     }
 
     /** The failures as notes that make the file amber, without those that its other notes or its question state. */

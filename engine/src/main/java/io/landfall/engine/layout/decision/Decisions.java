@@ -49,6 +49,7 @@ public final class Decisions {
     private final List<Check> checks = new ArrayList<>();
     private final Set<Growth> growth = new LinkedHashSet<>();
     private final Surroundings surroundings;
+    private final Map<List<Object>, LineDecisions> lines = new HashMap<>();
     private Watcher watcher = (header, rows, columnOfField) -> {};
     private final List<Predicate<Question>> kept = new ArrayList<>();
     private List<Mark> marks = List.of();
@@ -210,6 +211,19 @@ public final class Decisions {
         used.put(question.id(), given.get().value());
         note(answered);
         return Optional.of(given.get().value());
+    }
+
+    /** What is decided about the lines of a text or a sheet. */
+    public LineDecisions lines(int entry, String sheetName) {
+        return lines.computeIfAbsent(List.of(entry, sheetName), any -> new LineDecisions());
+    }
+
+    /** The decisions for another search of the same file, with nothing decided yet. */
+    public Decisions again() {
+        Decisions copy = new Decisions(answers, asker, surroundings);
+        copy.policy = policy;
+        copy.watcher = watcher;
+        return copy.marked(marks);
     }
 
     /** A copy for a search that may be repeated. It has the same answers, and assumes the others. */

@@ -1,10 +1,10 @@
 package io.landfall.engine.layout.line;
 
 import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.LeftOut.Kind;
 import io.landfall.contract.reading.Total;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.LineDecisions;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.FormRows;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Reads the records below a header as rows and lines that are left out.
@@ -30,7 +31,7 @@ import java.util.Set;
  *   <li>Marks and the lines of a fixed form are constraints.
  *   <li>{@link Evidence} weighs the signs and the sums of all other lines, and the {@link Grammar} finds the best whole reading.
  *   <li>{@link LineDoubts} asks where a rival is close.
- *   <li>{@link StatedSums} and {@link RowChecks} check the result.
+ *   <li>{@link StatedSums} asks about totals that disagree.
  * </ol>
  *
  * @param total the line that has the sums of all rows, if any
@@ -40,42 +41,52 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
     /**
      * Reads a body.
      *
+     * @param decided has the constraints from an audit, and receives what people decided
      * @param sampled whether it has only the first and the last records; their total then remains to be checked
      * @param formLines the lines of a fixed form, which are rows and raise no doubt
      */
     public static BodyReading of(
-            Grid whole, Frame frame, RowShape shape, Decisions decisions, boolean sampled, Set<Long> formLines)
+            Grid whole,
+            Frame frame,
+            RowShape shape,
+            Decisions decisions,
+            LineDecisions decided,
+            boolean sampled,
+            Set<Long> formLines)
             throws IOException {
         MarkedRows marked = MarkedRows.of(whole, frame, decisions);
         PrintedLines printed = new PrintedLines(marked.others(whole), frame, shape, decisions);
         boolean mayHaveSide = !decisions.policy().neverWaits();
         Body body = new Body(printed.without(whole), frame, shape, row -> {
-            if (marked.leftOut().containsKey(row.line())) {
+            if (marked.leftOut().containsKey(row.line()) || LineDecisions.has(decided.mustBeLeftOut(), row.line())) {
                 return Optional.of(Role.NOTE);
             }
-            if (marked.isData(row.line()) || formLines.contains(row.line())) {
+            if (marked.isData(row.line())
+                    || formLines.contains(row.line())
+                    || LineDecisions.has(decided.mustBeRows(), row.line())) {
                 return Optional.of(Role.ROW);
             }
             return mayHaveSide && FormRows.isBeside(row, frame, shape) ? Optional.of(Role.NOTE) : Optional.empty();
         });
+        Set<Line> given = Set.copyOf(body.where(line -> line.isFixed));
         LineDoubts doubts = new LineDoubts(body, decisions);
         List<Sum> sums = decide(body, doubts, decisions);
         List<Breakdown> breakdowns = doubts.settle(sums);
         StatedSums stated = new StatedSums(body, sums, decisions);
         if (!sampled) {
             stated.settle();
-            decisions.check(stated.ofSubtotals());
         }
         for (Breakdown breakdown : breakdowns) {
-            decisions.check(RowChecks.countsOnce(body, breakdown));
+            decisions.check(breakdown.check(body));
         }
-        decisions.check(
-                formLines.isEmpty()
-                        ? RowChecks.noSums(body, doubts)
-                        : new Check(Check.Kind.NO_SUMS_AMONG_ROWS, Check.State.NOT_APPLICABLE));
-        decisions.check(RowChecks.nothingLeft(body, !decisions.marks().isEmpty()));
+        record(
+                body,
+                marked,
+                line -> line.isFixed
+                        && !given.contains(line)
+                        && !decisions.used().isEmpty(),
+                decided);
         noteKeptTotal(body, decisions);
-
         Optional<Total> total = sampled ? stated.ofSample() : stated.total();
         count(body, marked.leftOut(), total);
         printed.addTo(body.account);
@@ -87,6 +98,18 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         }
         marked.finish(body.account, decisions);
         return new BodyReading(body.account, total);
+    }
+
+    private static void record(Body body, MarkedRows marked, Predicate<Line> isAnswered, LineDecisions decided) {
+        marked.leftOut().keySet().forEach(line -> LineDecisions.add(decided.marked(), line));
+        for (Line line : body.lines) {
+            if (marked.isData(line.number) || isAnswered.test(line)) {
+                LineDecisions.add(line.isRow() ? decided.kept() : decided.answered(), line.number);
+            }
+            if (line.role == Role.SUM) {
+                LineDecisions.add(decided.sums(), line.number);
+            }
+        }
     }
 
     private static boolean isSheet(Body body) {

@@ -1,6 +1,9 @@
 package io.landfall.engine.layout.line;
 
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.engine.layout.sum.Sum;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -109,5 +112,15 @@ record Breakdown(Line total, int lists, List<Line> shorter, boolean isWholeTable
         return body.lines.subList(sum.first(), sum.last() + 1).stream()
                 .filter(line -> line.isRow() && line.index != sum.line())
                 .toList();
+    }
+
+    /** The failed check, for as long as the rows have all lists. */
+    Check check(Body body) throws IOException {
+        return new Check(
+                Check.Kind.OWN_TOTAL,
+                Check.State.FAILS,
+                Message.of("check.own-total.lists")
+                        .with("lines", body.named(List.of(total())))
+                        .with("count", lists()));
     }
 }

@@ -47,14 +47,6 @@ final class LineDoubts {
     private boolean hasOutline;
     private boolean hasNamedSums;
 
-    /** The lines that the best reading leaves out, and that are rows by an answer or by the policy. */
-    final List<Line> answered = new ArrayList<>();
-
-    final List<Line> assumed = new ArrayList<>();
-
-    /** Whether rows count that may be totals, which no arithmetic can check. */
-    boolean keepsUnprovenTotals;
-
     LineDoubts(Body body, Decisions decisions) {
         this.body = body;
         this.decisions = decisions;
@@ -201,7 +193,7 @@ final class LineDoubts {
         // With "keep" first, a draft sees these lines.
         Question question = LineQuestions.leaveOut(Lines.UNPROVEN, scope, body.named(totals), Advice.KEEP);
         if (!decisions.confirms(found.isRanking() ? question.withoutRecommendation() : question)) {
-            keepsUnprovenTotals = true;
+
             return List.of();
         }
         totals.forEach(line -> line.fix(Role.NOTE));
@@ -243,9 +235,7 @@ final class LineDoubts {
         boolean leavesOut = given.map(answer -> !answer.equals(Decisions.KEEP)).orElse(isClear)
                 || (given.isEmpty() && decisions.confirms(question));
         for (Line line : lines) {
-            if (!leavesOut && !areRows) {
-                (decisions.policy().asksAboutContent() || given.isPresent() ? answered : assumed).add(line);
-            }
+
             if (!leavesOut || line.isRow()) {
                 line.fix(leavesOut ? Role.NOTE : Role.ROW);
             } else {

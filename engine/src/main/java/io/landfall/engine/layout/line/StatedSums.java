@@ -1,7 +1,5 @@
 package io.landfall.engine.layout.line;
 
-import io.landfall.contract.message.Message;
-import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Total;
 import io.landfall.contract.reading.Total.Verdict;
@@ -15,10 +13,7 @@ import io.landfall.engine.question.Advice;
 import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.record.Row;
 import io.landfall.format.record.TypedCells;
-import io.landfall.format.value.RowLabels;
 import io.landfall.format.value.TotalLabel;
-import io.landfall.format.value.Vocabulary;
-import io.landfall.format.value.Vocabulary.Meaning;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -285,44 +280,5 @@ final class StatedSums {
         Map<String, String> values = new HashMap<>();
         cells.forEach((field, text) -> values.put(String.valueOf(field), text));
         return new Total(line.number, label(line), values, verdict);
-    }
-
-    /** Whether a line is called just "Total", unlike all other sums, and the table has no true total. */
-    private boolean claimsAllRows(Compared partial) {
-        String words = Vocabulary.wordsOf(label(partial.line));
-        return RowLabels.isTotal(words)
-                && !Vocabulary.is(Meaning.SUBTOTAL, words)
-                && compared.stream()
-                        .filter(other -> other.line.index != partial.line.index)
-                        .noneMatch(other -> other.span.isWhole()
-                                || (" " + Vocabulary.wordsOf(label(other.line)) + " ").contains(" " + words + " "));
-    }
-
-    /** The check of the subtotals. */
-    Check ofSubtotals() throws IOException {
-        List<Compared> partial = compared.stream()
-                .filter(each -> each.line.isLabelled() && !each.span.isWhole())
-                .toList();
-        List<Line> wrong =
-                partial.stream().filter(Compared::isWrong).map(Compared::line).toList();
-        if (!wrong.isEmpty()) {
-            return new Check(
-                    Check.Kind.OWN_TOTAL,
-                    Check.State.FAILS,
-                    Message.of("check.own-total.subtotals").with("lines", body.named(wrong)));
-        }
-        Optional<Compared> last =
-                partial.stream().reduce((earlier, later) -> later).filter(this::claimsAllRows);
-        if (last.isPresent()) {
-            return new Check(
-                    Check.Kind.OWN_TOTAL,
-                    Check.State.FAILS,
-                    Message.of("check.own-total.partial")
-                            .with("line", last.get().line.number)
-                            .with("label", label(last.get().line))
-                            .with("rows", last.get().span.rows()));
-        }
-        boolean agree = !partial.isEmpty() && partial.stream().allMatch(each -> each.check.verdict() == Verdict.AGREES);
-        return new Check(Check.Kind.OWN_TOTAL, agree ? Check.State.HOLDS : Check.State.NOT_APPLICABLE);
     }
 }

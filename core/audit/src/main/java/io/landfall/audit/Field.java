@@ -1,0 +1,38 @@
+package io.landfall.audit;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * A field of a table, and what the contract stores of it.
+ *
+ * @param name the header that the contract declares for it; empty if it is not stored
+ * @param amount its place among the columns of the statement, or -1
+ */
+public record Field(String name, Type type, int amount) {
+
+    /** A field that no column reads. */
+    public static final Field UNREAD = new Field("", Type.UNREAD, -1);
+
+    /** What its column holds. */
+    public enum Type {
+        UNREAD,
+        /** Also booleans and times of day. */
+        TEXT,
+        FIGURE,
+        /** Also timestamps. */
+        DATE
+    }
+
+    /** Whether it says what a row is about. */
+    boolean identifies() {
+        return type == Type.TEXT || type == Type.DATE;
+    }
+
+    static int[] where(List<Field> fields, Predicate<Field> test) {
+        return IntStream.range(0, fields.size())
+                .filter(field -> test.test(fields.get(field)))
+                .toArray();
+    }
+}

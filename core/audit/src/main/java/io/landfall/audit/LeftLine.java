@@ -1,0 +1,62 @@
+package io.landfall.audit;
+
+import io.landfall.format.record.Row;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A line that has cells, and is in no row. */
+final class LeftLine {
+
+    final Row row;
+    final Looks.Look look;
+    final boolean isUnlike;
+
+    /** How many slots of rows are above it. */
+    final int place;
+
+    /** By column of {@link ReadRows}; NaN stands for none. */
+    final double[] figures;
+
+    /** Whether an empty line or the start of the file is directly above it. */
+    final boolean isAfterGap;
+
+    Verdict verdict;
+
+    /** Whether nothing but a guess speaks against taking it as a row. */
+    boolean looksLikeARow;
+
+    /** The rows whose sum it has or nearly has. */
+    Optional<RunningSums.Run> run = Optional.empty();
+
+    /** What the audit makes of it. */
+    enum Verdict {
+        /** It has figures that nothing explains so far. */
+        OPEN,
+        /** It has no figures, or those of a title or a header. */
+        HEADING,
+        PROVEN,
+        OTHER_TABLE,
+        /** It says that it is a sum, and is not. */
+        DIFFERS
+    }
+
+    LeftLine(Row row, Looks looks, int place, double[] figures, boolean isAfterGap) {
+        this.row = row;
+        this.look = looks.of(row);
+        this.isUnlike = looks.isUnlike(look);
+        this.looksLikeARow = !isUnlike && !isAfterGap && !Looks.hasDerivedWord(row);
+        this.place = place;
+        this.figures = figures;
+        this.isAfterGap = isAfterGap;
+        this.verdict = stated().findAny().isPresent() ? Verdict.OPEN : Verdict.HEADING;
+    }
+
+    /** The columns in which it has a figure other than 0. */
+    IntStream stated() {
+        return IntStream.range(0, figures.length).filter(column -> Math.abs(figures[column]) > 0);
+    }
+
+    boolean is(Verdict wanted) {
+        return verdict == wanted;
+    }
+}

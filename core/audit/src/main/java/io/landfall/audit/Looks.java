@@ -1,0 +1,137 @@
+package io.landfall.audit;
+
+import io.landfall.format.record.Row;
+import io.landfall.format.record.RowMarks;
+import io.landfall.format.value.RowLabels;
+import io.landfall.format.value.TotalLabel;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What the stored rows of a table look like, apart from their figures. */
+final class Looks {
+
+    /** A trait is usual if one in so many rows has it. */
+    private static final int USUAL = 20;
+
+    private final List<Field> fields;
+    private final int[] identifying;
+    private final int[] filled;
+    private final int[] longest;
+    private final Map<Object, Integer> traits = new HashMap<>();
+    private int rows;
+
+    /**
+     * The look of one line.
+     *
+     * @param names the identifying fields that it fills
+     */
+    record Look(BitSet names, RowMarks marks, boolean hasFormula, TotalLabel label) {}
+
+    Looks(List<Field> fields) {
+        this.fields = fields;
+        this.identifying = Field.where(fields, Field::identifies);
+        this.filled = new int[fields.size()];
+        this.longest = new int[fields.size()];
+    }
+
+    /** Takes a stored row. */
+    void add(Row row) {
+        Look look = of(row, false);
+        rows++;
+        look.names.stream().forEach(field -> {
+            filled[field]++;
+            longest[field] = Math.max(longest[field], row.text(field).length());
+        });
+        Stream.of(look.names, look.marks, look.hasFormula, look.label)
+                .forEach(trait -> traits.merge(trait, 1, Integer::sum));
+    }
+
+    Look of(Row row) {
+        return of(row, true);
+    }
+
+    private Look of(Row row, boolean mayMisfit) {
+        BitSet names = new BitSet();
+        TotalLabel label = TotalLabel.NONE;
+        for (int field : identifying) {
+            names.set(
+                    field,
+                    !row.isBlank(field)
+                            && !(mayMisfit
+                                    && fields.get(field).type() == Field.Type.DATE
+                                    && !Cells.isDate(row, field)));
+        }
+        for (int field = 0; field < row.size(); field++) {
+            if (!row.isBlank(field) && row.type(field).isWritten()) {
+                TotalLabel own = TotalLabel.of(row.text(field));
+                label = own.compareTo(label) > 0 ? own : label;
+            }
+        }
+        RowMarks marks = row.marks();
+        int indent = marks.indent() + RowLabels.indent(row, 0) + RowLabels.indent(row, 1);
+        return new Look(names, new RowMarks(marks.outline(), indent, marks.bold()), row.hasSum(), label);
+    }
+
+    /**
+     * Whether anything sets a line apart from the rows. A word of totals within a name does so only if no row has one, and the line has no
+     * other name.
+     */
+    boolean isUnlike(Look look) {
+        return look.label == TotalLabel.SURE
+                || (look.label == TotalLabel.POSSIBLE && count(look.label) == 0 && look.names.cardinality() < 2)
+                || (lacksNames(look) && isRare(look.names))
+                || (look.hasFormula && isRare(true))
+                || count(look.marks) == 0
+                || (look.marks.bold() && isRare(look.marks));
+    }
+
+    private boolean lacksNames(Look look) {
+        return IntStream.of(identifying).anyMatch(field -> 4 * filled[field] > 3 * rows && !look.names.get(field));
+    }
+
+    private boolean isRare(Object trait) {
+        return USUAL * count(trait) <= rows;
+    }
+
+    private int count(Object trait) {
+        return traits.getOrDefault(trait, 0);
+    }
+
+    /** Whether a line without figures fills several fields, and just those that rows fill. */
+    boolean namesARow(Look look) {
+        return look.names.cardinality() > 1 && count(look.names) > 0 && !isUnlike(look);
+    }
+
+    /** Whether a line has only a text in the first field, and that text could name a row. */
+    boolean continuesFirstField(Row row, Look look) {
+        int field = look.names.nextSetBit(0);
+        if (row.filled() != 1 || field < 0 || field != identifying[0] || 10 * filled[field] < 9 * rows) {
+            return false;
+        }
+        String text = row.text(field);
+        return count(look.marks) > 0
+                && !row.isBanner()
+                && look.label == TotalLabel.NONE
+                && Character.isLetterOrDigit(text.charAt(0))
+                && text.length() <= longest[field] + longest[field] / 4
+                && !text.contains(":")
+                && !text.endsWith(".")
+                && !text.contains("__")
+                && !Vocabulary.starts(Meaning.FOOTNOTE, text);
+    }
+
+    /** Whether a text says that its line is derived. That proves nothing, but makes a match likelier. */
+    static boolean hasDerivedWord(Row row) {
+        return row.texts().stream()
+                .anyMatch(text -> text.contains("%")
+                        || TotalLabel.of(text) != TotalLabel.NONE
+                        || RowLabels.mentionsStatistic(text)
+                        || Vocabulary.occursIn(Meaning.BALANCE, text));
+    }
+}

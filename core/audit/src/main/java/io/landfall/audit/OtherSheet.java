@@ -1,0 +1,120 @@
+package io.landfall.audit;
+
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A sheet that gave no rows. It is lost if it has the header of a table that was read, and lines that this table does not repeat. */
+final class OtherSheet {
+
+    /** A header stands within so many first lines. */
+    private static final int MAX_TITLES = 60;
+
+    private static final int MAX_HELD = 250_000;
+
+    /** Its lines with figures that are no repetitions, in the fields of the table. */
+    final List<Row> lost = new ArrayList<>();
+
+    /** Its other lines with figures. */
+    long others;
+
+    private final TableAudit read;
+    private final Set<List<Double>> known = new HashSet<>();
+    private Optional<int[]> fieldOfCell = Optional.empty();
+
+    OtherSheet(Grid cells, List<TableAudit> tables) throws IOException {
+        this.read = tables.get(0);
+        int[] seen = {0};
+        cells.read(row -> {
+            if (fieldOfCell.isPresent()) {
+                take(row, fieldOfCell.get());
+            } else if (seen[0]++ < MAX_TITLES && header(row).isPresent()) {
+                fieldOfCell = header(row);
+                tables.forEach(this::remember);
+            } else if (IntStream.range(0, row.size())
+                    .anyMatch(field -> row.type(field).isNumber())) {
+                others++;
+            }
+            return true;
+        });
+    }
+
+    /** For each field of the table its cell in this sheet, or -1, if the line has nearly all of the names. */
+    private Optional<int[]> header(Row row) {
+        List<Field> fields = read.table.columns().fields();
+        List<String> keys = row.cells().stream().map(Cells::key).collect(Collectors.toCollection(ArrayList::new));
+        int[] places = new int[fields.size()];
+        for (int field = 0; field < places.length; field++) {
+            String name = Cells.key(fields.get(field).name());
+            places[field] = name.isEmpty() ? -1 : keys.indexOf(name);
+            if (places[field] >= 0) {
+                keys.set(places[field], "");
+            }
+        }
+        long found = IntStream.of(places).filter(place -> place >= 0).count();
+        boolean isSame = found > 1
+                && 5 * found
+                        >= 4
+                                * fields.stream()
+                                        .filter(field -> !field.name().isEmpty())
+                                        .count();
+        return isSame || read.lines.stream().anyMatch(line -> isSameHeader(line, row))
+                ? Optional.of(
+                        isSame ? places : IntStream.range(0, places.length).toArray())
+                : Optional.empty();
+    }
+
+    /** The names of a header with several lines are in none of them. */
+    private static boolean isSameHeader(LeftLine line, Row row) {
+        return line.place == 0 && row.filled() > 2 && line.row.cells().equals(row.cells());
+    }
+
+    private void remember(TableAudit table) {
+        for (int slot = 0; slot < table.rows.slots(); slot++) {
+            int row = slot;
+            known.add(key(Stream.of(table.rows.figures()).mapToDouble(column -> column[row])));
+        }
+    }
+
+    private static List<Double> key(DoubleStream figures) {
+        return figures.filter(figure -> Math.abs(figure) > 0)
+                .map(figure -> Math.rint(Math.abs(figure) * 100))
+                .sorted()
+                .boxed()
+                .toList();
+    }
+
+    private void take(Row row, int[] places) {
+        Row moved = new Row(
+                row.line(),
+                IntStream.of(places)
+                        .mapToObj(place -> place < 0 ? "" : row.text(place))
+                        .toList());
+        List<Double> figures = key(IntStream.of(read.rows.figureFields)
+                .filter(field -> places[field] >= 0)
+                .mapToDouble(field -> Cells.value(row, places[field], ".")
+                        .map(BigDecimal::doubleValue)
+                        .orElse(0.0)));
+        boolean isRow = !figures.isEmpty() && !known.contains(figures) && !Looks.hasDerivedWord(row);
+        if (isRow && lost.size() < MAX_HELD) {
+            lost.add(moved);
+        } else if (!figures.isEmpty()) {
+            others++;
+        }
+    }
+
+    /** A selection of rows may have sums of its own. */
+    boolean isLost() {
+        return !lost.isEmpty() && 4L * lost.size() > others;
+    }
+}

@@ -1,0 +1,141 @@
+package io.landfall.audit;
+
+import io.landfall.audit.LeftLine.Verdict;
+import io.landfall.audit.RunningSums.Run;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
+import io.landfall.format.value.RowLabels;
+import io.landfall.format.value.TotalLabel;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Compares the totals that a table states with its rows. */
+final class OwnTotal {
+
+    private final TableAudit audit;
+    private final RunningSums sums;
+    private final boolean hasUnreadable;
+    private final List<LeftLine> lines;
+
+    /** It is told whether a rejected row has something else in place of a figure. */
+    OwnTotal(TableAudit audit, RunningSums sums, boolean hasUnreadable) {
+        this.audit = audit;
+        this.sums = sums;
+        this.hasUnreadable = hasUnreadable;
+        this.lines = audit.lines;
+    }
+
+    void check() {
+        lines.stream()
+                .filter(line -> line.is(Verdict.OPEN) && isClaimed(line))
+                .forEach(line -> line.verdict = Verdict.DIFFERS);
+        List<LeftLine> proven = lines.stream()
+                .filter(line -> line.is(Verdict.PROVEN) && line.run.isPresent())
+                .toList();
+        List<LeftLine> wrong = lines.stream()
+                .filter(line -> line.is(Verdict.DIFFERS)
+                        || (line.is(Verdict.PROVEN)
+                                && isClaimed(line)
+                                && missed(line).findAny().isPresent()))
+                .filter(line -> !audit.table.decided().marked().test(line.row.line()))
+                .toList();
+        if (!wrong.isEmpty() && hasUnreadable) {
+            audit.checks.add(
+                    new Check(Check.Kind.OWN_TOTAL, Check.State.NOT_CHECKED, Message.of("check.own-total.unreadable")));
+        } else if (!wrong.isEmpty()) {
+            audit.faults.add(new Finding(
+                    Finding.Kind.OWN_TOTAL,
+                    wrong.stream().map(line -> line.row.line()).toList(),
+                    differences(wrong)));
+        } else if (!proven.isEmpty()) {
+            audit.checks.add(new Check(Check.Kind.OWN_TOTAL, Check.State.HOLDS));
+            checkExtent(proven);
+        }
+    }
+
+    private static boolean isClaimed(LeftLine line) {
+        return line.stated().findAny().isPresent()
+                && (line.look.label() == TotalLabel.SURE || (line.isUnlike && line.look.hasFormula()));
+    }
+
+    /** The columns in which a sum of other columns is off. Rates are near their sum only by chance. */
+    private IntStream missed(LeftLine line) {
+        return line.run.stream()
+                .flatMapToInt(run -> run.missed().stream())
+                .filter(column -> !name(column).contains("%") && !Vocabulary.occursIn(Meaning.RATIO, name(column)));
+    }
+
+    private String name(int column) {
+        return audit.table
+                .columns()
+                .fields()
+                .get(audit.rows.figureFields[column])
+                .name();
+    }
+
+    /** The last line is compared with all rows, or with its group if that is nearer. */
+    private Message differences(List<LeftLine> wrong) {
+        LeftLine line = wrong.get(wrong.size() - 1);
+        int column = missed(line)
+                .findFirst()
+                .orElseGet(() -> line.stated()
+                        .boxed()
+                        .max(Comparator.comparing(each -> Math.abs(line.figures[each])))
+                        .orElseThrow());
+        int groupStart = lines.stream()
+                .mapToInt(other -> other.place)
+                .filter(place -> place < line.place)
+                .max()
+                .orElse(0);
+        double sum = line.run
+                .filter(any -> line.is(Verdict.PROVEN))
+                .map(run -> sums.sum(column, run.from(), run.to()))
+                .orElseGet(() -> Stream.of(sums.sum(column, 0, sums.size()), sums.sum(column, groupStart, line.place))
+                        .min(Comparator.comparing(each -> Math.abs(each - line.figures[column])))
+                        .orElseThrow());
+        return Message.of("audit.own-total")
+                .with("count", wrong.size())
+                .with(
+                        "lines",
+                        Cells.labelled(wrong.stream().map(each -> each.row).toList()))
+                .with("line", line.row.line())
+                .with("column", Cells.shown(name(column)))
+                .with("stated", rounded(line.figures[column]))
+                .with("sum", rounded(sum));
+    }
+
+    private static BigDecimal rounded(double figure) {
+        BigDecimal value = BigDecimal.valueOf(Double.isFinite(figure) ? figure : 0)
+                .round(new MathContext(13))
+                .stripTrailingZeros();
+        return value.setScale(Math.max(0, value.scale()));
+    }
+
+    /** A table's only sum that is called just "Total" should have all of its rows. */
+    private void checkExtent(List<LeftLine> proven) {
+        LeftLine last = proven.get(proven.size() - 1);
+        Run run = last.run.orElseThrow();
+        Optional<String> label = last.row.texts().stream()
+                .map(Vocabulary::wordsOf)
+                .filter(words -> RowLabels.isTotal(words) && !Vocabulary.is(Meaning.SUBTOTAL, words))
+                .findFirst();
+        int column = run.matched().nextSetBit(0);
+        if (proven.size() == 1
+                && label.isPresent()
+                && sums.parts(column, run.from(), run.to()) < sums.parts(column, 0, sums.size())) {
+            audit.faults.add(new Finding(
+                    Finding.Kind.OWN_TOTAL,
+                    List.of(last.row.line()),
+                    Message.of("audit.partial-total")
+                            .with("line", Cells.labelled(List.of(last.row)))
+                            .with("rows", run.to() - run.from())));
+        }
+    }
+}

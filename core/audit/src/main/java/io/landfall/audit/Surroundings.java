@@ -1,0 +1,161 @@
+package io.landfall.audit;
+
+import io.landfall.audit.LeftLine.Verdict;
+import io.landfall.format.record.Row;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Finds the lines whose figures are not those of the table: titles, headers, and other tables with a header of their own. */
+final class Surroundings {
+
+    private static final int FIRST_YEAR = 1900;
+    private static final int LAST_YEAR = 2100;
+
+    private final List<Field> fields;
+    private final ReadRows rows;
+    private final List<LeftLine> lines;
+
+    /** The index of the header's last line with words; -1 if there is none. */
+    private final int header;
+
+    Surroundings(List<Field> fields, ReadRows rows, List<LeftLine> lines) {
+        this.fields = fields;
+        this.rows = rows;
+        this.lines = lines;
+        this.header = IntStream.range(0, lines.size())
+                .takeWhile(at -> lines.get(at).place == 0)
+                .filter(at -> isOwnHeader(lines.get(at).row) || (isHeader(lines.get(at)) && !hasOwnHeaderAbove(at)))
+                .max()
+                .orElse(-1);
+    }
+
+    private boolean hasOwnHeaderAbove(int at) {
+        return lines.stream().limit(at).limit(ReadRows.MAX_COMPARED_ROWS).anyMatch(line -> isOwnHeader(line.row));
+    }
+
+    /** Whether most of its cells are in the names that the contract gives their fields. */
+    private boolean isOwnHeader(Row row) {
+        long names = IntStream.range(0, Math.min(row.size(), fields.size()))
+                .filter(field -> isName(row, field))
+                .count();
+        return names >= Math.min(2, fields.size()) && 2 * names > row.filled();
+    }
+
+    private boolean isName(Row row, int field) {
+        String key = Cells.key(row.text(field));
+        String name = Cells.key(fields.get(field).name());
+        return !key.isEmpty()
+                && (name.equals(key) || (key.length() > 1 && (name.startsWith(key) || name.endsWith(key))));
+    }
+
+    /** Whether it has several different words, one of them where rows have figures, and no figures but years. */
+    private boolean isHeader(LeftLine line) {
+        return Set.copyOf(line.row.texts()).size() > 1
+                && (line.stated().findAny().isEmpty()
+                        ? IntStream.of(rows.figureFields).anyMatch(field -> Cells.isWord(line.row, field))
+                        : hasCaptions(line));
+    }
+
+    /** Whether its figures are years or the numbers of the columns. */
+    private boolean hasCaptions(LeftLine line) {
+        double[] figures =
+                line.stated().mapToDouble(column -> line.figures[column]).toArray();
+        boolean areYears = line.stated().allMatch(column -> isYear(line.figures[column]) && !hasYears(column))
+                && (line.isUnlike
+                        || (figures.length > 1
+                                && IntStream.range(1, figures.length)
+                                        .allMatch(at -> Math.abs(figures[at] - figures[at - 1]) <= 10)));
+        List<Double> all = IntStream.range(0, line.row.size())
+                .mapToObj(field -> Cells.value(line.row, field, "."))
+                .flatMap(Optional::stream)
+                .map(BigDecimal::doubleValue)
+                .toList();
+        boolean count = all.size() > (line.row.filled() == all.size() ? 1 : 3)
+                && all.get(0) <= 3
+                && 4
+                                * IntStream.range(1, all.size())
+                                        .filter(at -> all.get(at) == all.get(at - 1) + 1)
+                                        .count()
+                        >= 3L * (all.size() - 1);
+        return areYears || count;
+    }
+
+    private boolean hasYears(int column) {
+        return 2
+                        * Arrays.stream(rows.figures()[column], 0, rows.slots())
+                                .limit(50)
+                                .filter(Surroundings::isYear)
+                                .count()
+                > Math.min(50, rows.slots());
+    }
+
+    private static boolean isYear(double figure) {
+        return figure >= FIRST_YEAR && figure <= LAST_YEAR && figure == Math.rint(figure);
+    }
+
+    /** Before any proof: the header, its repetitions, and lines of years or column numbers. */
+    void findHeaders() {
+        Set<List<String>> above = new HashSet<>();
+        for (int at = 0; at < lines.size(); at++) {
+            LeftLine line = lines.get(at);
+            if (line.is(Verdict.OPEN)
+                    && (at == header
+                            || above.contains(line.row.texts())
+                            || hasCaptions(line)
+                            || isOwnHeader(line.row)
+                            || (line.place == 0
+                                    && line.stated()
+                                            .allMatch(column -> isName(line.row, rows.figureFields[column]))))) {
+                line.verdict = Verdict.HEADING;
+            }
+            if (line.place == 0 && (at <= header ? line.isUnlike : line.is(Verdict.HEADING))) {
+                above.add(line.row.texts());
+            }
+        }
+    }
+
+    /** After the proofs: what is still open above the header, or below another header at the end. */
+    void findOtherTables() {
+        boolean isOther = false;
+        for (int at = 0; at < lines.size(); at++) {
+            LeftLine line = lines.get(at);
+            boolean isOutside = at < header || (line.place == rows.slots() && at > header);
+            boolean isApart = line.isAfterGap || (at > 0 && lines.get(at - 1).place == line.place);
+            if (!isOutside || isOwnHeader(line.row)) {
+                isOther = false;
+            } else if (isApart && isHeader(line)) {
+                isOther = true;
+            } else if (line.is(Verdict.OPEN) && isOther) {
+                line.verdict = Verdict.OTHER_TABLE;
+            } else if (line.is(Verdict.OPEN) && at < header && !fillsARow(line)) {
+                line.verdict = Verdict.HEADING;
+            }
+        }
+    }
+
+    /** A title such as "Account: 4711" may have a number where rows have one. */
+    private boolean fillsARow(LeftLine line) {
+        long read = fields.stream()
+                .filter(field -> field.type() != Field.Type.UNREAD)
+                .count();
+        return !line.isUnlike && line.row.filled() > 2 && 3L * line.row.filled() > 2 * read;
+    }
+
+    /** Whether a line is below the header. */
+    boolean isInBody(int at) {
+        return at > header;
+    }
+
+    /** The fields that have a name in a line of the header. */
+    boolean isNamed(int field) {
+        return lines.stream()
+                .takeWhile(line -> line.place == 0)
+                .skip(Math.max(0, header - 2))
+                .anyMatch(line -> !line.row.isBlank(field));
+    }
+}

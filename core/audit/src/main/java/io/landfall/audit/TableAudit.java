@@ -1,0 +1,226 @@
+package io.landfall.audit;
+
+import io.landfall.audit.LeftLine.Verdict;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
+import io.landfall.format.record.Row;
+import io.landfall.format.sheet.Sheet;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** The audit of one table: a pass over its rows, a pass over its cells, and a verdict on each line that is in no row. */
+final class TableAudit {
+
+    /** The most lines outside of the rows that are held. */
+    private static final int MAX_LEFT = 250_000;
+
+    private static final int MIN_STRAY_FIGURES = 6;
+
+    final AuditedTable table;
+    final ReadRows rows;
+    RowTally tally = RowTally.NONE;
+    final List<LeftLine> lines = new ArrayList<>();
+    final List<Finding> faults = new ArrayList<>();
+    final List<Check> checks = new ArrayList<>();
+
+    private final List<Field> fields;
+    private final Looks looks;
+    private final List<StoredValues> values;
+    private final int[] unreadFigures;
+    private boolean hasUnreadable;
+
+    TableAudit(AuditedTable table) throws IOException {
+        this.table = table;
+        this.fields = table.columns().fields();
+        this.rows = new ReadRows(fields);
+        this.looks = new Looks(fields);
+        this.values = IntStream.range(0, fields.size())
+                .mapToObj(field -> new StoredValues(field, fields.get(field)))
+                .toList();
+        this.unreadFigures = new int[fields.size()];
+
+        table.rows().read(batch -> {
+            tally = tally.plus(RowTally.of(
+                    batch,
+                    table.columns(),
+                    rows.count(),
+                    table.rowCount(),
+                    table.decided().rows()));
+            rows.add(batch);
+        });
+        faults.addAll(tally.findings());
+        readCells();
+        values.forEach(field -> faults.addAll(field.findings(table.decided().fills())));
+        judge();
+    }
+
+    private void readCells() throws IOException {
+        List<Row> left = new ArrayList<>();
+        List<Row> rejected = new ArrayList<>();
+        BitSet afterGap = new BitSet();
+        long[] next = {0};
+        table.cells().read(row -> {
+            if (rows.isRejected(row.line())) {
+                rejected.add(row);
+            } else if (rows.isRow(row.line())) {
+                compare(row);
+            } else if (row.extent() == 0) {
+                return true;
+            } else {
+                afterGap.set(left.size(), row.line() != next[0]);
+                left.add(row);
+            }
+            next[0] = row.line() + 1;
+            if (rejected.size() == ReadRows.MAX_COMPARED_ROWS) {
+                addRejected(rejected);
+            }
+            return left.size() < MAX_LEFT;
+        });
+        addRejected(rejected);
+        for (Row row : left) {
+            lines.add(new LeftLine(row, looks, rows.slotsBefore(row.line()), figures(row), afterGap.get(lines.size())));
+        }
+        if (left.size() == MAX_LEFT) {
+            checks.add(new Check(
+                    Check.Kind.NOTHING_LEFT_BEHIND,
+                    Check.State.NOT_CHECKED,
+                    Message.of("audit.too-many").with("line", next[0])));
+        }
+    }
+
+    private void compare(Row row) {
+        Optional<ReadRows.Values> stored = Optional.ofNullable(rows.first().get(row.line()));
+        stored.ifPresent(any -> looks.add(row));
+        for (int field = 0; field < fields.size(); field++) {
+            if (fields.get(field).type() != Field.Type.UNREAD) {
+                values.get(field).add(row, rows.hasValue(row.line(), field), stored);
+            } else if (stored.isPresent()
+                    && Cells.value(row, field, ".")
+                            .filter(value -> value.signum() != 0)
+                            .isPresent()) {
+                unreadFigures[field]++;
+            }
+        }
+    }
+
+    private void addRejected(List<Row> rejected) {
+        for (Row row : rejected) {
+            rows.addRejected(row.line(), figures(row));
+            hasUnreadable |=
+                    row.misquoted() || IntStream.of(rows.figureFields).anyMatch(field -> Cells.isWord(row, field));
+            if (rows.first().isEmpty()) {
+                looks.add(row);
+            }
+        }
+        rejected.clear();
+    }
+
+    Optional<BigDecimal> value(Row row, int field) {
+        return Cells.value(row, field, values.get(field).decimal(row.text(field)));
+    }
+
+    private double[] figures(Row row) {
+        return IntStream.of(rows.figureFields)
+                .mapToDouble(field -> value(row, field)
+                        .map(BigDecimal::doubleValue)
+                        .filter(Double::isFinite)
+                        .orElse(Double.NaN))
+                .toArray();
+    }
+
+    private void judge() {
+        RunningSums sums = new RunningSums(rows.figures(), rows.slots());
+        Surroundings around = new Surroundings(fields, rows, lines);
+        around.findHeaders();
+        new SumProofs(sums, lines).prove();
+        new DerivedFigures(rows, lines).prove();
+        around.findOtherTables();
+        findLinesWithoutFigures(around);
+        findStrayFigures(around);
+        findUnreadColumns(around);
+        new OwnTotal(this, sums, hasUnreadable).check();
+    }
+
+    /** A line without figures is lost if it has the names of a row, or continues the first column without heading any row. */
+    private void findLinesWithoutFigures(Surroundings around) {
+        Set<List<String>> above = new HashSet<>();
+        boolean follows = false;
+        for (int at = 0; at < lines.size(); at++) {
+            LeftLine line = lines.get(at);
+            follows = (follows || (line.place > 0 && (at == 0 || lines.get(at - 1).place < line.place)))
+                    && !line.isAfterGap;
+            boolean isAmongRows = line.place < rows.slots()
+                    && (line.place > 0 || line.look.names().cardinality() > 2);
+            boolean isRow = line.is(Verdict.HEADING)
+                    && around.isInBody(at)
+                    && line.stated().findAny().isEmpty()
+                    && !above.contains(line.row.texts())
+                    && ((looks.namesARow(line.look) && (follows || isAmongRows) && !hasWordsForFigures(line))
+                            || (follows
+                                    && line.place == rows.slots()
+                                    && looks.continuesFirstField(line.row, line.look)));
+            if (isRow) {
+                line.verdict = Verdict.OPEN;
+                line.looksLikeARow = true;
+            } else if (line.place == 0) {
+                above.add(line.row.texts());
+            }
+            follows &= isRow;
+        }
+    }
+
+    /** One word may stand for a price. Several are a header. */
+    private boolean hasWordsForFigures(LeftLine line) {
+        long words = IntStream.of(rows.figureFields)
+                .filter(field -> Cells.isWord(line.row, field))
+                .mapToObj(line.row::text)
+                .distinct()
+                .count();
+        return words > 1 || (line.place == 0 && (words > 0 || rows.figureFields.length == 0));
+    }
+
+    /** If the rows are the wrong lines, the figures of the file stand where rows have none. */
+    private void findStrayFigures(Surroundings around) {
+        Map<LeftLine, Long> stray = new LinkedHashMap<>();
+        for (int at = 0; at < lines.size(); at++) {
+            LeftLine line = lines.get(at);
+            long figures = line.is(Verdict.HEADING)
+                            && around.isInBody(at)
+                            && line.place > 0
+                            && line.stated().findAny().isEmpty()
+                            && line.row.filled() > 1
+                    ? IntStream.of(Field.where(fields, Field::identifies))
+                            .filter(field -> Cells.number(line.row, field).isPresent())
+                            .count()
+                    : 0;
+            if (figures > 0) {
+                stray.put(line, figures);
+            }
+        }
+        long outside = stray.values().stream().mapToLong(count -> count).sum();
+        if (outside >= MIN_STRAY_FIGURES && outside > rows.count() * Math.max(1, rows.figureFields.length)) {
+            stray.keySet().forEach(line -> line.verdict = Verdict.OPEN);
+        }
+    }
+
+    /** A field with a header is left out because the contract does not have it. */
+    private void findUnreadColumns(Surroundings around) {
+        for (int field = 0; field < fields.size() && !table.decided().columns(); field++) {
+            if (unreadFigures[field] > 2
+                    && 2 * unreadFigures[field] > rows.first().size()
+                    && !around.isNamed(field)) {
+                faults.add(new Finding(
+                        Finding.Kind.LOST, List.of(), Message.of("audit.column").with("column", Sheet.letters(field))));
+            }
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package io.landfall.audit;
+
+import io.landfall.format.value.TotalLabel;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the stored rows of one batch that are the sums of the rows next to them. The batch is the window. A row that looks like the others
+ * needs a match that is unlikely by chance in a file of that length, or several matches that follow each other as subtotals do.
+ */
+final class Twice {
+
+    /** In a longer file only one column leads the search, and only small groups may have negative parts. */
+    private static final int LONG_FILE = 20_000;
+
+    private static final int MAX_COLUMNS = 12;
+    private static final int MAX_LEADS = 3;
+    private static final int SIGNED_WINDOW = 400;
+
+    /** A plain row is a sum if fewer than one in 10 to this power of such files have its match by chance. */
+    private static final double BEYOND_CHANCE = 2.5;
+
+    private final Rows rows;
+    private final List<Field> fields;
+    private final long rowsOfFile;
+    private final double[][] figures;
+    private Optional<RunningSums> sums = Optional.empty();
+    private Optional<int[]> usual = Optional.empty();
+
+    private record Match(int row, RunningSums.Run run, double digits) {}
+
+    Twice(Rows rows, List<Field> fields, long rowsOfFile) {
+        this.rows = rows;
+        this.fields = fields;
+        this.rowsOfFile = rowsOfFile;
+        this.figures = IntStream.of(columns(fields)).mapToObj(rows::numbers).toArray(double[][]::new);
+    }
+
+    /** The fields that are examined, the amounts first. */
+    static int[] columns(List<Field> fields) {
+        return IntStream.of(Field.where(fields, field -> field.type() == Field.Type.FIGURE))
+                .boxed()
+                .sorted(Comparator.comparing(
+                        field -> Integer.toUnsignedLong(fields.get(field).amount())))
+                .limit(MAX_COLUMNS)
+                .mapToInt(field -> field)
+                .toArray();
+    }
+
+    /** Their lines, in order. */
+    List<Long> find() {
+        boolean isLong = rowsOfFile > LONG_FILE;
+        SortedSet<Long> found = new TreeSet<>();
+        for (int step : new int[] {-1, 1}) {
+            Map<Integer, Match> plain = new TreeMap<>();
+            for (int lead = 0; lead < Math.min(figures.length, isLong ? 1 : MAX_LEADS); lead++) {
+                for (int row : candidates(figures[lead], step, isLong)) {
+                    judge(row, lead, step, plain, found);
+                }
+            }
+            found.addAll(chained(List.copyOf(plain.values())));
+        }
+        return List.copyOf(found);
+    }
+
+    /** The rows that are near the sum of some neighbours. It runs for every row, and mostly stops after two of them. */
+    private int[] candidates(double[] column, int step, boolean isLong) {
+        int size = rows.size();
+        boolean isSigned = !isLong && Arrays.stream(column, 0, size).anyMatch(value -> value < 0);
+        double near = isLong ? 0.006 : 2;
+        IntStream.Builder found = IntStream.builder();
+        for (int row = 0; row < size; row++) {
+            double figure = column[row];
+            double most = Math.abs(figure) + near;
+            double sum = 0;
+            for (int at = row + step; at >= 0 && at < size && most > near; at += step) {
+                sum += Double.isNaN(column[at]) ? 0 : column[at];
+                if (Math.abs(sum - figure) <= near && (!isLong || (at != row + step && most > 100))) {
+                    found.add(row);
+                    break;
+                }
+                if (Math.abs(sum) > most && !(isSigned && Math.abs(at - row) < SIGNED_WINDOW)) {
+                    break;
+                }
+            }
+        }
+        // A total of all rows may be far beyond the window for negative parts.
+        return (size > 2 ? found.add(step < 0 ? size - 1 : 0) : found).build().toArray();
+    }
+
+    private void judge(int row, int lead, int step, Map<Integer, Match> plain, Set<Long> found) {
+        if (Double.isNaN(figures[lead][row]) || figures[lead][row] == 0) {
+            return;
+        }
+        double[] own = Stream.of(figures).mapToDouble(column -> column[row]).toArray();
+        long stated = DoubleStream.of(own).filter(value -> Math.abs(value) > 0).count();
+        TotalLabel label = label(row);
+        boolean isUnlike = label != TotalLabel.NONE || lacksNames(row);
+        int edge = step < 0 ? row : row + 1;
+        boolean isAtEnd = row == 0 || row == rows.size() - 1;
+        for (RunningSums.Run run :
+                sums().runs(own, lead, edge, step, isAtEnd ? rows.size() : SIGNED_WINDOW, isUnlike)) {
+            int matched = run.matched().cardinality();
+            boolean isWhole = run.to() - run.from() == rows.size() - 1;
+            double digits = run.digits() - (isWhole ? 0 : Math.log10(Math.max(1, run.parts())));
+            double tries = Math.log10(isWhole ? 2 : (double) rowsOfFile);
+            if (!run.missed().isEmpty() && run.missed().cardinality() >= matched) {
+                continue;
+            }
+            if (run.parts() < 2) {
+                if (label == TotalLabel.SURE && matched == stated) {
+                    found.add(rows.line(row));
+                }
+            } else if (isUnlike && (label == TotalLabel.SURE || digits >= Math.max(1, tries - 1))) {
+                found.add(rows.line(row));
+            } else if (2 * matched >= stated) {
+                // Two payments often add up to a third one.
+                if ((run.parts() > 2 || matched > 1) && digits - tries >= BEYOND_CHANCE && !hasOwnDate(row, run)) {
+                    found.add(rows.line(row));
+                }
+                plain.merge(row, new Match(row, run, digits), (one, other) -> one.digits < other.digits ? other : one);
+            }
+        }
+    }
+
+    /** The matches whose runs follow each other without a row between, if together they are beyond chance. */
+    private List<Long> chained(List<Match> matches) {
+        List<Long> found = new ArrayList<>();
+        int first = 0;
+        for (int at = 1; at <= matches.size(); at++) {
+            if (at == matches.size() || start(matches.get(at)) != end(matches.get(at - 1))) {
+                List<Match> chain = matches.subList(first, at);
+                double digits = chain.stream().mapToDouble(Match::digits).sum();
+                if (chain.size() > 1 && digits - Math.log10((double) rowsOfFile) >= 2 * BEYOND_CHANCE) {
+                    chain.forEach(match -> found.add(rows.line(match.row)));
+                }
+                first = at;
+            }
+        }
+        return found;
+    }
+
+    private static int start(Match match) {
+        return Math.min(match.row, match.run.from());
+    }
+
+    private static int end(Match match) {
+        return Math.max(match.row + 1, match.run.to());
+    }
+
+    /** A sum has no date, or that of its parts. */
+    private boolean hasOwnDate(int row, RunningSums.Run run) {
+        return run.to() - run.from() < rows.size() - 1
+                && IntStream.of(Field.where(fields, field -> field.type() == Field.Type.DATE))
+                        .mapToObj(rows::numbers)
+                        .anyMatch(days -> !Double.isNaN(days[row])
+                                && (days[row] != days[run.from()] || days[row] != days[run.to() - 1]));
+    }
+
+    private TotalLabel label(int row) {
+        return IntStream.of(Field.where(fields, field -> field.type() == Field.Type.TEXT))
+                .mapToObj(field -> TotalLabel.of(rows.text(row, field).strip()))
+                .max(Comparator.naturalOrder())
+                .orElse(TotalLabel.NONE);
+    }
+
+    /** Whether it lacks at least half of the texts and dates that most rows have. */
+    private boolean lacksNames(int row) {
+        if (usual.isEmpty()) {
+            usual = Optional.of(IntStream.of(Field.where(fields, Field::identifies))
+                    .filter(field -> 4
+                                    * IntStream.range(0, rows.size())
+                                            .filter(each -> rows.isMissing(each, field))
+                                            .count()
+                            <= rows.size())
+                    .toArray());
+        }
+        long missing = IntStream.of(usual.get())
+                .filter(field -> rows.isMissing(row, field))
+                .count();
+        return missing > 0 && 2 * missing >= usual.get().length;
+    }
+
+    private RunningSums sums() {
+        if (sums.isEmpty()) {
+            sums = Optional.of(new RunningSums(figures, rows.size()));
+        }
+        return sums.get();
+    }
+}

@@ -1,0 +1,200 @@
+package io.landfall.engine.inspection;
+
+import io.landfall.audit.Finding;
+import io.landfall.audit.Findings;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.LeftOut;
+import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Statement;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.LineDecisions;
+import io.landfall.engine.layout.row.SkippedLines;
+import io.landfall.engine.manifest.Inspection;
+import io.landfall.engine.question.Advice;
+import io.landfall.engine.question.LineQuestions;
+import io.landfall.format.container.Container;
+import io.landfall.format.source.Original;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Searches the layout of a file, and lets the audit judge it.
+ *
+ * <ol>
+ *   <li>A reading that passes is taken.
+ *   <li>Lost lines that look like rows, and that the search did not take for sums, are rows in a second search. It is taken if it passes.
+ *   <li>Otherwise one question names the lines in doubt. Under a contract that does not ask, the file is amber.
+ * </ol>
+ */
+final class AuditedSearch {
+
+    private final DatasetContract contract;
+    private final Original original;
+    private final Container container;
+    private final long rangeBytes;
+    private boolean explainsBetter = true;
+
+    /** A search with its audit. There is none for records that name their fields. */
+    private record Reading(Inspection found, Decisions decisions, Optional<Findings> audit) {
+
+        TableLayout layout() {
+            return found.layout().orElseThrow();
+        }
+
+        /** The faults about lines of a body, which another role for these lines would mend. */
+        List<Finding> faults(Finding.Kind... kinds) {
+            return audit.stream()
+                    .flatMap(findings -> findings.of(kinds).stream())
+                    .filter(fault -> !fault.lines().isEmpty()
+                            && layout().tables().stream().anyMatch(table -> isInBody(fault, table)))
+                    .toList();
+        }
+
+        private static boolean isInBody(Finding fault, Table table) {
+            SkippedLines skipped = new SkippedLines(table.lines().skipped());
+            return table.entry() == fault.entry()
+                    && table.syntax().sheet().equals(fault.sheet())
+                    && (fault.kind() == Finding.Kind.TWICE
+                            || fault.lines().stream().allMatch(skipped::contains));
+        }
+
+        Inspection inspection() {
+            return audit.map(findings -> found.audited(
+                            Check.combined(Stream.concat(layout().checks().stream(), findings.checks().stream())
+                                    .toList()),
+                            Optional.of(findings.statement())))
+                    .orElse(found);
+        }
+    }
+
+    AuditedSearch(DatasetContract contract, Original original, Container container, long rangeBytes) {
+        this.contract = contract;
+        this.original = original;
+        this.container = container;
+        this.rangeBytes = rangeBytes;
+    }
+
+    /** See {@link LayoutSearch#explainsBetter}. */
+    boolean explainsBetter() {
+        return explainsBetter;
+    }
+
+    Inspection inspect(List<Container.Entry> data, Decisions decisions) throws IOException {
+        Reading first = read(data, decisions);
+        List<Finding> rows = first.faults(Finding.Kind.LOST_ROWS).stream()
+                .filter(fault -> fault.lines().stream()
+                        .noneMatch(line ->
+                                LineDecisions.has(lines(decisions, fault).sums(), line)))
+                .toList();
+        if (rows.isEmpty() || !decisions.policy().findsLayout()) {
+            return asked(data, first, rows).inspection();
+        }
+        Reading second = read(data, constrained(decisions.again(), rows, LineDecisions::mustBeRows));
+        boolean passes = second.audit.orElseThrow().faults().size()
+                <= first.audit.orElseThrow().faults().size() - rows.size();
+        return (passes ? asked(data, second, rows) : asked(data, first, List.of())).inspection();
+    }
+
+    /** Searches and audits once. */
+    private Reading read(List<Container.Entry> data, Decisions decisions) throws IOException {
+        LayoutSearch search = new LayoutSearch(contract, container, rangeBytes, decisions);
+        try {
+            return audited(search.inspect(data), decisions);
+        } finally {
+            explainsBetter = search.explainsBetter();
+        }
+    }
+
+    private Reading audited(Inspection found, Decisions decisions) throws IOException {
+        return new Reading(
+                found,
+                decisions,
+                FileAudit.hasLines(found.layout().orElseThrow())
+                        ? Optional.of(new FileAudit(contract, original, container, found, decisions).run())
+                        : Optional.empty());
+    }
+
+    /** Asks about lost lines, or else about stored sums. The rows are those that this reading had to take. */
+    private Reading asked(List<Container.Entry> data, Reading reading, List<Finding> rows) throws IOException {
+        Decisions decisions = reading.decisions;
+        List<Finding> lost = reading.faults(Finding.Kind.LOST_ROWS, Finding.Kind.LOST);
+        List<Finding> doubts = lost.isEmpty() ? reading.faults(Finding.Kind.TWICE) : lost;
+        if (doubts.isEmpty()
+                || !decisions.policy().asksAboutContent()
+                || decisions.policy().neverWaits()) {
+            return reading;
+        }
+        Question question = question(reading, doubts, !lost.isEmpty());
+        boolean leavesOut = decisions.confirms(question);
+        boolean isAnswered = decisions.used().containsKey(question.id());
+        Decisions next = decisions;
+        Inspection found = reading.found;
+        if (leavesOut == lost.isEmpty()) {
+            next = constrained(decisions.again(), rows, LineDecisions::mustBeRows);
+            constrained(next, doubts, leavesOut ? LineDecisions::mustBeLeftOut : LineDecisions::mustBeRows);
+            found = new LayoutSearch(contract, container, rangeBytes, next).inspect(data);
+            next.given(question);
+        }
+        if (isAnswered) {
+            constrained(next, doubts, leavesOut ? LineDecisions::answered : LineDecisions::kept);
+            found = found.pinning(next.used(), question.id()::equals);
+            for (Message note : next.notes()) {
+                found = note.code().equals("reading.answered") && !found.notes().contains(note)
+                        ? found.withNote(note)
+                        : found;
+            }
+        }
+        return found.equals(reading.found) ? reading : audited(found, next);
+    }
+
+    /** An answer holds for later files only if their lines in doubt begin with the same words. */
+    private Question question(Reading reading, List<Finding> doubts, boolean areLost) {
+        Statement statement = reading.audit.orElseThrow().statement();
+        List<Statement.Excerpt> shown = statement
+                .item(Statement.Kind.UNPROVEN)
+                .map(Statement.Item::excerpts)
+                .orElse(List.of());
+        List<String> keys = areLost
+                ? shown.stream()
+                        .map(line -> line.cells().get(0).replaceAll("\\d", ""))
+                        .toList()
+                : doubts.stream().map(fault -> fault.lines().toString()).toList();
+        List<Long> lines = doubts.stream()
+                .flatMap(fault -> fault.lines().stream())
+                .sorted()
+                .toList();
+        String scope = Decisions.scope(Stream.of(reading.found.header(), keys, List.of(String.valueOf(lines.size())))
+                .flatMap(List::stream)
+                .toList());
+        Message named = areLost
+                ? Phrases.some(
+                        shown.stream()
+                                .limit(LeftOut.MAX_NAMED)
+                                .map(line -> line.line() + " (" + line.cells().get(0) + ")")
+                                .toList(),
+                        lines.size())
+                : Phrases.first(lines, LeftOut.MAX_NAMED);
+        return LineQuestions.leaveOut(
+                areLost ? LineQuestions.Lines.LOST : LineQuestions.Lines.TWICE, scope, named, Advice.LEAVE_OUT);
+    }
+
+    private static Decisions constrained(
+            Decisions decisions, List<Finding> faults, Function<LineDecisions, BitSet> set) {
+        faults.forEach(fault ->
+                fault.lines().forEach(line -> LineDecisions.add(set.apply(lines(decisions, fault)), line)));
+        return decisions;
+    }
+
+    private static LineDecisions lines(Decisions decisions, Finding fault) {
+        return decisions.lines(fault.entry(), fault.sheet());
+    }
+}

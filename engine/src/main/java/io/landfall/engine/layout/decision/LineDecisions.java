@@ -1,0 +1,30 @@
+package io.landfall.engine.layout.decision;
+
+import java.util.BitSet;
+
+/**
+ * What was decided about the lines of one text or sheet, apart from their signs. Each set has the numbers of lines.
+ *
+ * @param marked left out by a mark or by the contract
+ * @param answered left out by an answer
+ * @param kept rows by a mark or an answer
+ * @param sums left out as sums, by anyone
+ * @param mustBeRows a constraint for the search, from the audit of an earlier one
+ * @param mustBeLeftOut likewise
+ */
+public record LineDecisions(
+        BitSet marked, BitSet answered, BitSet kept, BitSet sums, BitSet mustBeRows, BitSet mustBeLeftOut) {
+
+    /** Nothing is decided yet. */
+    public LineDecisions() {
+        this(new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet());
+    }
+
+    public static void add(BitSet lines, long line) {
+        lines.set(Math.toIntExact(line));
+    }
+
+    public static boolean has(BitSet lines, long line) {
+        return line < lines.length() && lines.get((int) line);
+    }
+}

@@ -1,0 +1,144 @@
+package io.landfall.engine.validation;
+
+import io.landfall.audit.Audit;
+import io.landfall.audit.AuditedTable;
+import io.landfall.audit.RowTally;
+import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.reading.Statement;
+import io.landfall.contract.reading.Statement.Item;
+import io.landfall.contract.reading.Statement.Kind;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.check.AuditedColumns;
+import io.landfall.engine.check.AuditedRows;
+import io.landfall.engine.parsing.RangeContext;
+import io.landfall.engine.parsing.SliceBatch;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Adds up the amounts of a batch for its file's statement, and audits its rows unless landing has audited them all. */
+public final class AuditBatch {
+
+    /** A sum of binary numbers has noise beyond so many digits. */
+    private static final MathContext DIGITS = new MathContext(14);
+
+    private AuditBatch() {}
+
+    /** Strict contracts, APIs and topics are not audited. */
+    public static boolean applies(RangeContext context) {
+        return !context.empty()
+                && !DoubtPolicy.of(context.contract()).isStrict()
+                && !context.file().file().wasCollected();
+    }
+
+    static AuditedRows of(SliceBatch batch, TypedBatch typed, CellCheck cells) {
+        RangeContext context = batch.context();
+        Optional<TableLayout> layout = context.file().layout();
+        List<Integer> amounts = AuditedColumns.amounts(context.contract(), layout);
+        BitSet rejected = new BitSet();
+        typed.rejected().forEach(each -> rejected.set((int) (each.row() - batch.firstRow())));
+        BitSet dropped = batch.corrections().dropped(batch.firstRow(), batch.rows());
+        dropped.andNot(rejected);
+        Statement statement = new Statement(
+                AuditedColumns.titles(context.contract(), layout),
+                List.of(
+                        new Item(Kind.COUNTED, typed.selected(), sums(typed, amounts)),
+                        new Item(
+                                Kind.REJECTED,
+                                typed.rejected().size(),
+                                amounts.stream()
+                                        .map(column -> UnstoredAmounts.of(batch, rejected, column, cells))
+                                        .toList()),
+                        new Item(
+                                Kind.CHANGED,
+                                typed.rowsSkipped(),
+                                amounts.stream()
+                                        .map(column -> UnstoredAmounts.of(batch, dropped, column, cells)
+                                                .add(BatchSums.corrected(batch, column)
+                                                        .withPoint()))
+                                        .toList())));
+        if (layout.flatMap(TableLayout::statement).isPresent()
+                && context.table().filter(Table::sampled).isEmpty()) {
+            return new AuditedRows(RowTally.NONE, statement, List.of());
+        }
+        AuditedTable.Columns columns = AuditedColumns.of(
+                context.contract(),
+                amounts,
+                context.columnOfField(),
+                context.isDelimited() ? context.dialect().delimiter() : 0);
+        BatchRows rows = new BatchRows(batch, typed);
+        int perLine =
+                context.table().map(table -> table.fields().rowsPerRecord()).orElse(1);
+        RowTally tally = RowTally.of(
+                rows, columns, (batch.firstRow() - 1) / perLine, context.rowsOfFile() / perLine, line -> false);
+        return new AuditedRows(
+                tally, statement, Audit.checksOfRows(columns, rows.size() * (long) perLine < context.rowsOfFile()));
+    }
+
+    /** Runs the steps of a contract on a batch, and moves what they drop or change from the counted amounts to the changed ones. */
+    public static void around(TypedBatch typed, Runnable steps) {
+        RangeContext context = typed.context();
+        if (typed.findings().audited().isEmpty()
+                || context.contract().preprocess().isEmpty()) {
+            steps.run();
+            return;
+        }
+        List<Integer> amounts =
+                AuditedColumns.amounts(context.contract(), context.file().layout());
+        int rowsBefore = typed.selected();
+        List<BigDecimal> before = sums(typed, amounts);
+        steps.run();
+        List<BigDecimal> after = sums(typed, amounts);
+        List<BigDecimal> change = IntStream.range(0, amounts.size())
+                .mapToObj(at -> before.get(at).subtract(after.get(at)))
+                .toList();
+        typed.restate(statement -> new Statement(
+                statement.columns(),
+                Stream.concat(
+                                statement.items().stream().filter(item -> item.kind() != Kind.COUNTED),
+                                Stream.of(
+                                        new Item(Kind.COUNTED, typed.selected(), after),
+                                        new Item(Kind.CHANGED, rowsBefore - typed.selected(), change)))
+                        .toList()));
+    }
+
+    private static List<BigDecimal> sums(TypedBatch typed, List<Integer> columns) {
+        return columns.stream().map(column -> sum(typed, column)).toList();
+    }
+
+    private static BigDecimal sum(TypedBatch typed, int column) {
+        ColumnVector vector = typed.column(column);
+        boolean[] missing = vector.missing();
+        int[] rows = typed.selection();
+        if (vector instanceof ColumnVector.Doubles doubles) {
+            double sum = IntStream.range(0, typed.selected())
+                    .map(n -> rows[n])
+                    .filter(row -> !missing[row])
+                    .mapToDouble(doubles::value)
+                    .filter(Double::isFinite)
+                    .sum();
+            return Double.isFinite(sum) ? BigDecimal.valueOf(sum).round(DIGITS) : BigDecimal.ZERO;
+        }
+        // The halves are added apart, so that no sum overflows.
+        long[] values = ((ColumnVector.Longs) vector).values();
+        long high = 0;
+        long low = 0;
+        for (int n = 0; n < typed.selected(); n++) {
+            long value = missing[rows[n]] ? 0 : values[rows[n]];
+            high += value >> Integer.SIZE;
+            low += value & 0xFFFF_FFFFL;
+        }
+        return new BigDecimal(
+                BigInteger.valueOf(high).shiftLeft(Integer.SIZE).add(BigInteger.valueOf(low)),
+                typed.context().contract().columns().get(column).type() instanceof ColumnType.Decimal decimal
+                        ? decimal.scale()
+                        : 0);
+    }
+}
