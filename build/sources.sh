@@ -176,10 +176,10 @@ prepare() {
       . "$root/build/tests.sh"
       run_tests "${@:2}"
       ;;
-    'notebooks --help' | 'notebooks -h') ;;
+    'notebooks --help' | 'notebooks -h' | 'no-loss --help' | 'no-loss -h') ;;
     'notebooks '* | 'fuzz '* | 'bench loops') check_maven ;;
     *' --help' | *' -h') is_built || first_build "$@" ;;
-    'demo '* | 'up '* | 'serve '* | 'restore '* | 'chaos '* | 'bench '* | 'batch '*)
+    'demo '* | 'up '* | 'serve '* | 'restore '* | 'chaos '* | 'bench '* | 'batch '* | 'no-loss '*)
       build_if_stale
       case " $* " in *" cassandra "*) fetch_for_examples cassandra "Cassandra: about 70 MB" ;; esac
       case " $* " in *" registry "*) fetch_for_examples registry "a schema registry: about 140 MB" ;; esac
