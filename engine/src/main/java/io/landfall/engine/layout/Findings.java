@@ -1,5 +1,6 @@
 package io.landfall.engine.layout;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.dataset.Column;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
  * @param zeros of the columns that have numbers with leading zeros, by their indexes
  * @param unstored empty if all rows are stored as they were read
  * @param audited empty if the file is not audited
+ * @param rounded the first number that lost digits in each column, by its index
  */
 public record Findings(
         Map<Integer, ColumnSum> sums,
@@ -47,12 +49,20 @@ public record Findings(
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Long> replaced,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Integer, Zeros> zeros,
         Optional<UnstoredRows> unstored,
-        Optional<AuditedRows> audited) {
+        Optional<AuditedRows> audited,
+
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Map<Integer, Rounded> rounded) {
     /** Nothing. */
     public static final Findings NONE = new Findings(Map.of(), Optional.empty());
 
+    private static final int MAX_ROUNDED = 10;
+
     /** A line that may be no row, or is written in another way. */
     public record Doubt(long line, String text) {}
+
+    /** A number with more digits than a double keeps, as it is written and as it is stored. */
+    public record Rounded(long line, String text, String stored) {}
 
     /**
      * How the numbers of such a column are written.
@@ -73,16 +83,17 @@ public record Findings(
         sums = Map.copyOf(sums);
         replaced = Map.copyOf(replaced);
         zeros = Map.copyOf(zeros);
+        rounded = Map.copyOf(rounded);
     }
 
     /** Of a sampled file. */
     public Findings(Map<Integer, ColumnSum> sums, Optional<Doubt> doubt) {
-        this(sums, doubt, Map.of(), Map.of(), Optional.empty(), Optional.empty());
+        this(sums, doubt, Map.of(), Map.of(), Optional.empty(), Optional.empty(), Map.of());
     }
 
     /** The same with another {@link #audited}. */
     public Findings with(AuditedRows rows) {
-        return new Findings(sums, doubt, replaced, zeros, unstored, Optional.of(rows));
+        return new Findings(sums, doubt, replaced, zeros, unstored, Optional.of(rows), rounded);
     }
 
     /** Whether answers call for a look at every row of a large file. */
@@ -100,13 +111,33 @@ public record Findings(
         later.replaced.forEach((index, count) -> cells.merge(index, count, Long::sum));
         Map<Integer, Zeros> widths = new HashMap<>(zeros);
         later.zeros.forEach((column, found) -> widths.merge(column, found, Zeros::plus));
+        Map<Integer, Rounded> first = new HashMap<>(later.rounded);
+        first.putAll(rounded);
         return new Findings(
                 both,
                 doubt.or(later::doubt),
                 cells,
                 widths,
                 Stream.concat(unstored.stream(), later.unstored.stream()).reduce(UnstoredRows::plus),
-                Stream.concat(audited.stream(), later.audited.stream()).reduce(AuditedRows::plus));
+                Stream.concat(audited.stream(), later.audited.stream()).reduce(AuditedRows::plus),
+                first);
+    }
+
+    /** A note for each of the first columns in which a number lost digits. */
+    public List<Message> lostDigits(DatasetContract contract) {
+        return new TreeMap<>(rounded)
+                .entrySet().stream()
+                        .limit(MAX_ROUNDED)
+                        .map(each -> Message.of("reading.lost-digits")
+                                .with(
+                                        "column",
+                                        Decisions.shown(contract.columns()
+                                                .get(each.getKey())
+                                                .source()))
+                                .with("line", each.getValue().line())
+                                .with("value", Decisions.shown(each.getValue().text()))
+                                .with("stored", each.getValue().stored()))
+                        .toList();
     }
 
     /**

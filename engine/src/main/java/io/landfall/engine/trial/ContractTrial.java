@@ -154,6 +154,7 @@ public record ContractTrial(
                 new RowCounts(counts[0], counts[2], counts[1], counts[0] - counts[1] - counts[2]));
         notes.addAll(0, new CheckList(audit.checks()).reasons());
         try {
+            notes.addAll(findings[0].lostDigits(contract));
             findings[0].judgeZeros(contract, layout.map(TableLayout::answers).orElse(Map.of()), notes::add);
         } catch (UnreadableFileException e) {
             notes.add(Message.of("try.will-ask").with("question", e.coded()));

@@ -71,8 +71,9 @@ public final class Validation {
         Map<Integer, Findings.Zeros> zeros = LeadingZeros.in(batch, typed);
         Optional<UnstoredRows> unstored =
                 UnstoredAmounts.in(batch, typed, current.validator().cells());
-        if (!replaced.isEmpty() || !zeros.isEmpty() || unstored.isPresent()) {
-            typed.found(new Findings(Map.of(), Optional.empty(), replaced, zeros, unstored, Optional.empty()));
+        Map<Integer, Findings.Rounded> rounded = LostDigits.in(batch, typed);
+        if (!replaced.isEmpty() || !zeros.isEmpty() || unstored.isPresent() || !rounded.isEmpty()) {
+            typed.found(new Findings(Map.of(), Optional.empty(), replaced, zeros, unstored, Optional.empty(), rounded));
         }
         current.screen()
                 .ifPresent(screen ->

@@ -179,6 +179,7 @@ final class JudgeFiles {
             }
             audit = FileChecks.of(
                     contract, layout, findings.audited(), findings.unstored().orElse(UnstoredRows.NONE), entry.rows());
+            notes.addAll(findings.lostDigits(contract));
             findings.judgeZeros(contract, all, notes::add);
         } catch (UnreadableFileException e) {
             question = Optional.of(e.failure("sealing"));

@@ -16,6 +16,9 @@ final class WiderType {
     /** The digits that a double keeps. Further places of a fraction are the noise of binary arithmetic. */
     private static final MathContext DOUBLE = new MathContext(15);
 
+    /** Noise is a run of nines or zeros. A number with more digits before it is read as it is written, so its type must hold them all. */
+    private static final int MAX_DIGITS_BEFORE_NOISE = 11;
+
     private final Digits withPoint = new Digits();
     private final Digits withComma = new Digits();
 
@@ -25,7 +28,9 @@ final class WiderType {
 
         void add(String text) {
             if (!text.isEmpty()) {
-                BigDecimal value = new BigDecimal(text).round(DOUBLE).stripTrailingZeros();
+                BigDecimal written = new BigDecimal(text).stripTrailingZeros();
+                BigDecimal rounded = written.round(DOUBLE).stripTrailingZeros();
+                BigDecimal value = rounded.precision() <= MAX_DIGITS_BEFORE_NOISE ? rounded : written;
                 // A longer number is a mistake or a code, and its row is rejected.
                 if (value.precision() - value.scale() <= DOUBLE.getPrecision()) {
                     integer = Math.max(integer, value.precision() - value.scale());
