@@ -81,7 +81,9 @@ public record Spelling(
         /** The time may stand before the date, and a weekday or a dot after it. */
         RARE_TIMES,
         /** A remark after a date is no part of it. */
-        REMARKS
+        REMARKS,
+        /** Day and month are swapped in the date cells of a sheet, so the format begins with {@code yyyy-dd-MM}. */
+        SWAPPED_CELLS
     }
 
     /** A spelling that needs no decision on numbers and dates. */

@@ -85,6 +85,19 @@ public final class ValueQuestions {
         return orders(own, text, List.of(named.getKey(), usual.getKey()));
     }
 
+    /** About date cells that a spreadsheet made of texts with the other order of day and month. The other answer is {@link Decisions#KEEP}. */
+    public static Question swappedDays(String scope, Column column, String text, LocalDate cell, LocalDate swapped) {
+        Message message = Message.of("question.swapped-days")
+                .with("column", Decisions.shown(column.source()))
+                .with("example", Decisions.shown(text))
+                .with("cell", cell)
+                .with("swapped", swapped);
+        return Entry.of(Kind.DATE_ORDER, "cells-" + column.name(), scope, message)
+                .choice("swap", Message.of("question.swapped-days.swap"))
+                .choice(Decisions.KEEP, Message.of("question.swapped-days.keep"))
+                .orRefuse();
+    }
+
     private static Question orders(String scope, Message text, List<DateOrder> orders) {
         Entry entry = Entry.of(Kind.DATE_ORDER, "", scope, text);
         for (DateOrder order : orders) {

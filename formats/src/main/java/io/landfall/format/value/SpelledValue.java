@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
@@ -102,10 +103,15 @@ public record SpelledValue(ColumnType type, Spelling spelling) {
     private Optional<LocalDate> day(WrittenDate date) {
         int declared =
                 type instanceof ColumnType.Date day ? day.firstYear() : ((ColumnType.Timestamp) type).firstYear();
+        boolean isSwapped =
+                spelling.traits().contains(Trait.SWAPPED_CELLS) && date.fixed().isPresent();
         return date.fixed()
                 .or(spelling::order)
                 .flatMap(order ->
-                        date.day(order, declared == ColumnType.BY_ARRIVAL ? WrittenTime.ANY_FIRST_YEAR : declared));
+                        date.day(order, declared == ColumnType.BY_ARRIVAL ? WrittenTime.ANY_FIRST_YEAR : declared))
+                .map(day -> isSwapped && day.getDayOfMonth() <= Month.DECEMBER.getValue()
+                        ? LocalDate.of(day.getYear(), day.getDayOfMonth(), day.getMonthValue())
+                        : day);
     }
 
     /** A date has no time to lose, and a local time no offset. */

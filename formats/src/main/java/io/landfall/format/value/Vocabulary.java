@@ -18,6 +18,7 @@ public final class Vocabulary {
     private static final Map<Meaning, List<String>> SPACED = new ConcurrentHashMap<>();
     private static final Map<String, Integer> MONTHS = months();
     private static final Map<String, String> CURRENCIES = synonyms("currencies");
+    private static final Map<String, String> CURRENCIES_IN_CAPITALS = synonyms("currencies-in-capitals");
     private static final Map<String, String> SCALES = synonyms("scales");
     private static final Map<String, String> MEASURES = synonyms("measures");
     private static final Map<String, String> UNITS_IN_CELLS = synonyms("units-in-cells");
@@ -197,7 +198,10 @@ public final class Vocabulary {
 
     /** The ISO code of a currency; empty if the text is none. */
     public static String currency(String sign) {
-        return CURRENCIES.getOrDefault(lower(sign.endsWith(".") ? sign.substring(0, sign.length() - 1) : sign), "");
+        String name = sign.endsWith(".") ? sign.substring(0, sign.length() - 1) : sign;
+        String word = lower(name);
+        String inCapitals = CURRENCIES_IN_CAPITALS.getOrDefault(word, "");
+        return CURRENCIES.getOrDefault(word, name.length() == 1 || name.equals(inCapitals) ? inCapitals : "");
     }
 
     /** The English name of a scale, such as {@code thousand}; empty if the word is none. */

@@ -43,6 +43,7 @@ final class ColumnEvidence {
     final Set<String> missing = new TreeSet<>();
 
     final OddCells odd = new OddCells();
+    final SwappedDays swappedDays = new SwappedDays();
     final Optional<FirstType> firstType;
     private final Predicate<String> declared;
     private final boolean isLenient;
@@ -114,6 +115,9 @@ final class ColumnEvidence {
             WrittenNumber.of(row.text(field)).ifPresent(wider::addCell);
         } else if (type == CellType.TIMESTAMP && column.type() instanceof ColumnType.Date && !hasClock) {
             WrittenTime.of(row.text(field)).ifPresent(this::addClock);
+        }
+        if ((type == CellType.DATE || type == CellType.TIMESTAMP) && isOfTimes && swappedDays.isOpen()) {
+            swappedDays.addCell(row.text(field));
         }
         if (type.isFaulty() || column.type() instanceof ColumnType.Text) {
             return Fit.NOTHING;
@@ -210,6 +214,9 @@ final class ColumnEvidence {
         }
         time.ifPresent(found -> times.add(found, text));
         time.ifPresent(this::addClock);
+        if (swappedDays.isOpen()) {
+            time.flatMap(WrittenTime::date).ifPresent(date -> swappedDays.addText(date, text));
+        }
         declaresOrder |= isDeclared
                 && time.flatMap(WrittenTime::date)
                         .filter(date -> date.fixed().isEmpty())

@@ -24,6 +24,7 @@ import io.landfall.format.value.NumberAffix;
 import io.landfall.format.value.SpelledValue;
 import io.landfall.format.value.TimeTypes;
 import io.landfall.format.value.Vocabulary;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -112,7 +113,7 @@ public final class Spellings {
             evidence.missing.addAll(emptied);
             Optional<Spelling> spelling = switch (CellKind.of(column.type())) {
                 case NUMBER -> ofNumbers(evidence, signs);
-                case TIME -> withCells(evidence, ofTimes(evidence, orders));
+                case TIME -> unswapped(evidence, withCells(evidence, ofTimes(evidence, orders)));
                 case TEXT, EMPTY -> ofWords(evidence);
             };
             if (spelling.isPresent()) {
@@ -347,6 +348,32 @@ public final class Spellings {
                 "",
                 texts.missing(),
                 Stream.concat(texts.traits().stream(), Stream.of(Trait.ISO_CELLS))
+                        .toList()));
+    }
+
+    /** Reads the ISO 8601 of swapped date cells with the day before the month. No text of the column is in that notation. */
+    private Optional<Spelling> unswapped(ColumnEvidence evidence, Optional<Spelling> spelling)
+            throws UnreadableFileException {
+        Optional<LocalDate> cell = evidence.swappedDays.suspect();
+        if (cell.isEmpty() || spelling.isEmpty() || !spelling.get().traits().contains(Trait.ISO_CELLS)) {
+            return spelling;
+        }
+        Column column = evidence.column;
+        Question question = ValueQuestions.swappedDays(
+                scope, column, evidence.swappedDays.firstText(), cell.get(), SwappedDays.swap(cell.get()));
+        if (decisions.decide(question, Decisions.KEEP).equals(Decisions.KEEP)) {
+            return spelling;
+        }
+        Spelling found = spelling.get();
+        String format = found.format().isEmpty() ? TimeTypes.format(column.type()) : found.format();
+        String swapped = TimeTypes.iso(column.type()).replace("MM-dd", "dd-MM");
+        return Optional.of(new Spelling(
+                "",
+                found.order(),
+                swapped + ColumnType.OR + format,
+                "",
+                found.missing(),
+                Stream.concat(found.traits().stream(), Stream.of(Trait.SWAPPED_CELLS))
                         .toList()));
     }
 
