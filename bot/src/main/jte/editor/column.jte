@@ -41,6 +41,9 @@
     @if(isNew || !form.values().of(name, Attribute.FROM_SENDER).isUnset())
       <label data-for="string"><input type="checkbox" data-set="from-sender" checked="${!isNew}">${form.label(Attribute.FROM_SENDER)}</label>
     @endif
+    @if(!form.values().of(name, Attribute.SIGN).isUnset())
+      <label><input type="checkbox" data-set="sign" checked>${form.label(Attribute.SIGN)}: ${texts.said(EditWords.sign(contract, name))}</label>
+    @endif
     @if(isNew)
       <button type="button" class="danger" data-remove>${texts.get("editor.remove")}</button>
     @else

@@ -54,6 +54,9 @@ public final class RuleWords {
         } else if (column.fromName().isPresent()) {
             rules.add(texts.get(contract.reading().fromSheet().contains(column.name()) ? "must.sheet" : "must.name"));
         }
+        if (contract.reading().signs().containsKey(column.name())) {
+            rules.add(texts.said(EditWords.sign(contract, column.name())));
+        }
         if (column.required()) {
             rules.add(texts.get("must.required"));
         }

@@ -32,6 +32,7 @@ final class ColumnsParser {
             ReadingRulesParser.NULL_WORDS,
             ReadingRulesParser.REPLACE,
             ReadingRulesParser.PERCENT,
+            SignRule.PROPERTY,
             FROM_NAME,
             ReadingRulesParser.FROM_SHEET,
             ReadingRules.FROM_GROUP,

@@ -81,6 +81,7 @@ final class ContractParser {
                 reading,
                 series.dateColumn());
         reading.unpivot(properties.value(ReadingRulesParser.UNPIVOT), columns, format);
+        reading.signs(columns);
         FileRules fileRules = FileRulesParser.read(document, problems, properties);
         Set<String> names = columnNames(document);
         Map<String, ColumnType> types = types(columns);

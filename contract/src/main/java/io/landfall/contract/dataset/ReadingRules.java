@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param fromTitle where the value of a column stands above the header, by its name ({@code landfall.fromTitle})
  * @param marks what people said about the layout ({@code landfall.marks})
  * @param oddValues what a value of another type does where no date, key or total depends on it ({@code landfall.oddValues})
+ * @param signs where amounts take their sign from, by the name of their column ({@code landfall.sign})
  */
 public record ReadingRules(
         Mode mode,
@@ -39,7 +40,8 @@ public record ReadingRules(
         Map<String, Integer> fromGroup,
         Map<String, TitleCell> fromTitle,
         List<Mark> marks,
-        OddValues oddValues) {
+        OddValues oddValues,
+        Map<String, SignRule> signs) {
     /** The property of {@link #oddValues()}. */
     public static final String ODD_VALUES = "landfall.oddValues";
 
@@ -75,6 +77,43 @@ public record ReadingRules(
         fromTitle = Map.copyOf(fromTitle);
         marks = List.copyOf(marks);
         replacements = List.copyOf(replacements);
+        signs = Map.copyOf(signs);
+    }
+
+    /** With only the rules of release 1.3. */
+    public ReadingRules(
+            Mode mode,
+            List<String> open,
+            Map<String, List<String>> aliases,
+            Map<String, List<String>> nullWords,
+            Map<String, Percent> percents,
+            List<String> fromSheet,
+            Optional<Unpivot> unpivot,
+            List<String> ignoredColumns,
+            List<String> inboxNames,
+            List<Replacement> replacements,
+            Optional<String> titleUnit,
+            Map<String, Integer> fromGroup,
+            Map<String, TitleCell> fromTitle,
+            List<Mark> marks,
+            OddValues oddValues) {
+        this(
+                mode,
+                open,
+                aliases,
+                nullWords,
+                percents,
+                fromSheet,
+                unpivot,
+                ignoredColumns,
+                inboxNames,
+                replacements,
+                titleUnit,
+                fromGroup,
+                fromTitle,
+                marks,
+                oddValues,
+                Map.of());
     }
 
     /** With only the rules of release 1.2. */

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.title.TitleCell;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -44,6 +45,8 @@ final class ReadingRulesParser {
     private final Map<String, TitleCell> fromTitle = new HashMap<>();
     private final List<String> fromSheet = new ArrayList<>();
     private final Map<String, JsonPointer> fromSender = new HashMap<>();
+    private final Map<String, JsonPointer> signPlaces = new HashMap<>();
+    private final Map<String, SignRule> signs = new HashMap<>();
     private Optional<ReadingRules.Unpivot> unpivot = Optional.empty();
 
     /** Rows from APIs and topics are strict by default, since no person writes them. */
@@ -85,6 +88,9 @@ final class ReadingRulesParser {
             }
         }
         addTitle(column, properties.value(TitleCell.PROPERTY));
+        if (document.at(properties.value(SignRule.PROPERTY)).isObject()) {
+            signPlaces.put(column.name(), properties.value(SignRule.PROPERTY));
+        }
         List<String> names = texts(properties.value(ALIASES));
         for (String name : names) {
             String owner = owners.putIfAbsent(name, column.name());
@@ -132,6 +138,37 @@ final class ReadingRulesParser {
         }
     }
 
+    /** Parses {@code landfall.sign}, which may name any of the columns. */
+    void signs(List<Column> columns) {
+        for (Column column : columns) {
+            Optional.ofNullable(signPlaces.get(column.name())).ifPresent(place -> addSign(column, place, columns));
+        }
+    }
+
+    private void addSign(Column amount, JsonPointer place, List<Column> columns) {
+        SignRule rule = new SignRule(
+                document.at(place).path("column").asText().toLowerCase(Locale.ROOT),
+                texts(place.appendProperty("negative")),
+                texts(place.appendProperty("positive")),
+                document.at(place).path("reversals").asBoolean());
+        if (!amount.type().isNumber() || amount.isComputed()) {
+            problems.value(place, "is for a column of numbers that is read from the files");
+        }
+        if (columns.stream()
+                .noneMatch(side -> side.name().equals(rule.column())
+                        && side.type() instanceof ColumnType.Text
+                        && !side.isComputed())) {
+            problems.value(
+                    place.appendProperty("column"),
+                    "must name a column of the type string that is read from the files");
+        }
+        rule.positive().stream()
+                .filter(word -> rule.signOf(word) < 0)
+                .forEach(word -> problems.value(
+                        place.appendProperty("positive"), MessageExcerpt.quoted(word) + " is negative too; keep one"));
+        signs.put(amount.name(), rule);
+    }
+
     /** Parses {@code landfall.unpivot}. */
     void unpivot(JsonPointer place, List<Column> columns, FileFormat format) {
         if (!document.at(place).isObject()) {
@@ -174,7 +211,8 @@ final class ReadingRulesParser {
                 fromGroup,
                 fromTitle,
                 marks,
-                oddValues);
+                oddValues,
+                signs);
     }
 
     private List<String> texts(JsonPointer place) {

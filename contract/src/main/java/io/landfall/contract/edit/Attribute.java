@@ -31,6 +31,8 @@ public enum Attribute {
     /** It makes the column the one that names the phases of a run. */
     PHASES,
     SPIKES,
+    /** The column that says debit or credit, and its words. */
+    SIGN,
     /** This and all that follow belong to the dataset. */
     KEY,
     SAME_KEY,

@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.FixedForm;
@@ -69,6 +70,7 @@ public final class Attributes {
             case FROM_GROUP -> editor.property(owner, ReadingRules.FROM_GROUP);
             case UNIT, FORMULA, PHASES, SPIKES, RULES, LIMITS, FIGURES ->
                 editor.property(owner, FormulaEdits.property(attribute));
+            case SIGN -> editor.property(owner, SignRule.PROPERTY);
             case MARKS -> editor.property(owner, Mark.PROPERTY);
             case REPLACEMENTS -> editor.property(owner, ColumnEdits.REPLACE);
             case KEY ->

@@ -3,6 +3,7 @@ package io.landfall.contract.edit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.message.Message;
@@ -91,6 +92,13 @@ final class ColumnEdits {
         }
     }
 
+    void sign(Edit edit) {
+        if (!edit.isUnset() && !edit.to().isObject()) {
+            throw edit.wrongValue();
+        }
+        editor.setProperty(editor.column(edit.column()), SignRule.PROPERTY, edit.isUnset() ? "" : edit.to());
+    }
+
     void aliases(Edit edit) {
         edit.texts().forEach(alias -> requireFree(alias, edit.column()));
         editor.setProperty(editor.column(edit.column()), ContractEditor.ALIASES, edit.texts());
@@ -108,7 +116,7 @@ final class ColumnEdits {
         } else if (!column.path("logicalType").asText().equals(type)) {
             column.remove(OPTIONS);
             removeArgument(column, "pattern");
-            Stream.of("true", "false", "language", "firstYear", "percent", "minimumFrom", "maximumFrom")
+            Stream.of("true", "false", "language", "firstYear", "percent", "sign", "minimumFrom", "maximumFrom")
                     .forEach(key -> editor.removeProperty(column, "landfall." + key));
         }
         if (!type.matches("string|integer")) {
@@ -255,7 +263,23 @@ final class ColumnEdits {
             if (column.path("primaryKey").asBoolean() && !isRequired(column)) {
                 throw inKey(column);
             }
+            requireSide(column);
         }
+    }
+
+    /** Without its words, debits would be added to credits unnoticed. */
+    private void requireSide(JsonNode amount) {
+        String side = editor.property(amount, SignRule.PROPERTY)
+                .path("column")
+                .asText()
+                .toLowerCase(Locale.ROOT);
+        Optional.ofNullable(dropped.get(side))
+                .or(() -> editor.findColumn(side).filter(column -> !isOfType(column, "string")))
+                .ifPresent(column -> {
+                    throw new InvalidEditException(Message.of("edit.gives-sign")
+                            .with("column", title(column))
+                            .with("amount", title(amount)));
+                });
     }
 
     private static InvalidEditException inKey(JsonNode column) {

@@ -1,6 +1,8 @@
 package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.FormulaWords;
 import io.landfall.contract.internal.mark.Mark;
@@ -57,6 +59,7 @@ public final class EditWords {
             case FROM_SENDER -> Message.of("edit.label.from-sender");
             case FROM_TITLE -> Message.of("title.label");
             case FROM_GROUP -> Message.of("mark.group-label");
+            case SIGN -> Message.of("edit.label.sign");
             case UNIT -> Message.of("formula.label.unit");
             case FORMULA -> Message.of("formula.label.formula");
             case PHASES -> Message.of("formula.label.phases");
@@ -87,6 +90,17 @@ public final class EditWords {
         };
     }
 
+    /** Where a column takes its sign from; no text if it has its own. */
+    public static Message sign(DatasetContract contract, String column) {
+        SignRule rule = contract.reading().signs().get(column);
+        return rule == null
+                ? Message.NONE
+                : Message.of("edit.sign")
+                        .with("column", contract.titleOf(rule.column()))
+                        .with("negative", rule.negative())
+                        .with("positive", rule.positive());
+    }
+
     /** The value of an attribute in a contract. */
     public static Message value(Edit edit, Attributes contract) {
         if (edit.isUnset()) {
@@ -102,6 +116,7 @@ public final class EditWords {
                 Phrases.first(value.valueStream().map(EditWords::replacement).toList(), MAX_NAMED);
             case FROM_TITLE -> Message.text(TitleCell.of(value).shown());
             case FROM_GROUP, UNIT -> Message.text(edit.text());
+            case SIGN -> sign(contract.contract(), edit.column());
             case FORMULA -> FormulaWords.written("", edit.text());
             case PHASES ->
                 evaluation.phasesOf(edit.column()).map(FormulaWords::of).orElse(Message.NONE);

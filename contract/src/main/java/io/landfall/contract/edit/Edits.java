@@ -49,6 +49,7 @@ public final class Edits {
                 case FROM_TITLE -> columns.fromTitle(edit);
                 case FROM_GROUP -> editor.setProperty(editor.column(edit.column()), ReadingRules.FROM_GROUP, edit.to());
                 case UNIT, FORMULA, PHASES, SPIKES, RULES, LIMITS, FIGURES -> formulas.set(edit);
+                case SIGN -> columns.sign(edit);
                 case MARKS -> dataset.marks(edit);
                 case REPLACEMENTS -> editor.setProperty(editor.column(edit.column()), ColumnEdits.REPLACE, edit.to());
                 case KEY -> columns.key(edit.texts());

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -178,6 +179,13 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
                     .containsAll(old.reading().percents().entrySet());
             add(stricter || rescaled, "other headers or spellings are read");
         }
+        old.columns().stream()
+                .map(Column::name)
+                .filter(name -> now.indexOf(name) >= 0
+                        && !Objects.equals(
+                                old.reading().signs().get(name),
+                                now.reading().signs().get(name)))
+                .forEach(name -> breaking.add(name + " takes its sign in another way"));
         if (!old.preprocess().equals(now.preprocess())) {
             breaking.add("preprocessing is another one");
         }

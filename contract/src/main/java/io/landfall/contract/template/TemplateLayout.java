@@ -95,7 +95,8 @@ public final class TemplateLayout {
                                 .collect(
                                         Collectors.toMap(Column::name, column -> TitleCell.between(label(column), ""))),
                         List.of(),
-                        reading.oddValues()),
+                        reading.oddValues(),
+                        reading.signs()),
                 contract.senders(),
                 contract.overview());
     }

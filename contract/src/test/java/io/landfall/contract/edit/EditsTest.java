@@ -79,6 +79,45 @@ class EditsTest {
     }
 
     @Test
+    void setsAndRemovesASignAndKeepsItsColumnOfWords() {
+        byte[] signed = edited(
+                shop(), "{'column':'pieces','set':'sign','to':{'column':'item','negative':['out'],'positive':['in']}}");
+
+        assertThat(Message.all(EditWords.between(new Attributes(shop()), new Attributes(signed)))
+                        .english())
+                .isEqualTo("'Штук' · Sign from another column: negative where item is out, positive where it is in");
+        ContractEditor again = new ContractEditor(shop());
+        Edits.apply(new Attributes(signed).since(new Attributes(shop())), again);
+        assertThat(again.document()).isEqualTo(signed);
+        assertThat(edited(signed, "{'column':'pieces','set':'sign','to':false}"))
+                .isEqualTo(shop());
+        assertThat(new ContractEditor(edited(signed, "{'column':'pieces','set':'type','to':'string'}"))
+                        .contract()
+                        .reading()
+                        .signs())
+                .isEmpty();
+        for (String edit : List.of("'header','to':''", "'type','to':'integer'")) {
+            assertThatThrownBy(() -> edited(signed, "{'column':'item','set':" + edit + "}"))
+                    .hasMessageContaining("item gives Штук its sign");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pieces  | day  | in   | must stay a column of texts
+            pieces  | none | in   | must name a column of the type string
+            pieces  | item | OUT. | is negative too
+            receipt | item | in   | is for a column of numbers
+            """)
+    void refusesASignThatCannotWork(String amount, String side, String positive, String problem) {
+        String edit = "{'column':'%s','set':'sign','to':{'column':'%s','negative':['out'],'positive':['%s']}}"
+                .formatted(amount, side, positive);
+
+        assertThatThrownBy(() -> new ContractEditor(edited(shop(), edit)).contract())
+                .hasMessageContaining(problem);
+    }
+
+    @Test
     void addsUpTheChosenColumnsAsLongAsTheyAreNumbers() {
         ContractEditor editor = new ContractEditor("""
                 apiVersion: v3.1.0

@@ -210,6 +210,19 @@ class ApplyContractsTest {
         }
     }
 
+    @Test
+    void asksForANewMajorVersionIfAnAmountTakesASign() throws IOException {
+        String columns = COLUMNS + ", {name: side, logicalType: string}, {name: flow, logicalType: number%s}";
+        String sign =
+                ", customProperties: [{property: landfall.sign, value: {column: side, negative: [out], positive: [in]}}]";
+        files.put(HistoryLayout.IN_FORCE, new byte[0]);
+        contracts.apply(List.of(contract("rivers", "1.0.0", columns.formatted(""))), "anna");
+        files.put(Layout.ledger("rivers") + "/0123456789abcdef-g1.jsonl", new byte[0]);
+
+        assertThatThrownBy(() -> contracts.apply(List.of(contract("rivers", "1.1.0", columns.formatted(sign))), "anna"))
+                .hasMessageContainingAll("flow takes its sign in another way", "reprocess rivers --older-contracts");
+    }
+
     private static Document withSql(String comment, String column) {
         String text = comment + new String(contract("rivers", "1.0.0", COLUMNS).content(), StandardCharsets.UTF_8)
                 + "\n--- # sql\nCREATE VIEW result AS SELECT *, " + column + " FROM input;";

@@ -84,7 +84,18 @@ final class ColumnTypes {
         return values - values / FEW;
     }
 
+    /** As in a journal's "Debit account", whose values are such as 60.01. */
+    private static boolean isAccountOfSide(String header) {
+        String[] words = Vocabulary.wordsOf(header).split(" ", -1);
+        return words.length == 2
+                && Vocabulary.is(Meaning.SIDE, words[0])
+                && Vocabulary.is(Meaning.DOTTED_CODE, words[1]);
+    }
+
     static boolean isCode(ColumnProfile column, long values) {
+        if (isAccountOfSide(column.header)) {
+            return true;
+        }
         long numbers = column.count(Sign.NUMBER);
         long exponents = column.count(Sign.BARE_EXPONENT);
         boolean isCalledSo = Vocabulary.occursIn(Meaning.CODE, column.header) && !isMoney(column);

@@ -138,6 +138,7 @@ public record ContractDraft(
             }
             TitleColumns.ofSender(contract).ifPresent(column -> edits.add(Edit.of("", Attribute.SENDERS, "")));
             contract.reading().fromTitle().keySet().forEach(column -> edits.add(Edit.of(column, Attribute.HEADER, "")));
+            contract.reading().signs().keySet().forEach(column -> edits.add(Edit.of(column, Attribute.SIGN, "")));
             Edits.apply(edits, editor);
             editor.removeProperty(editor.root(), ReadingRules.TITLE_UNIT);
             editor.removeProperty(editor.root(), ReadingRules.ODD_VALUES);

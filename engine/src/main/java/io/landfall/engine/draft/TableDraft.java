@@ -89,7 +89,9 @@ final class TableDraft {
         UnaryOperator<String> withSums = document -> sums.corrected(sums.completed(document));
         String whole = special.isPresent()
                 ? sums.corrected(special.get())
-                : new DraftSeries(yaml, plain, seen, questions, withSums).document();
+                : edited(
+                        new DraftSeries(yaml, plain, seen, questions, withSums).document(),
+                        new DraftSigns(drafts, columns, files).edits());
         return new ContractDraft(
                 whole,
                 ContractDraft.read(whole),

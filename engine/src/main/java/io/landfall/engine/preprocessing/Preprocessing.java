@@ -5,12 +5,13 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PreprocessStep;
 import io.landfall.engine.validation.AuditBatch;
 import io.landfall.engine.validation.ColumnVector;
+import io.landfall.engine.validation.SignedAmount;
 import io.landfall.engine.validation.TypedBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** Applies the contract's preprocessing steps, in order, to the valid rows of a batch. */
+/** Applies the contract's signs and then its preprocessing steps, in order, to the valid rows of a batch. */
 public final class Preprocessing {
 
     /** The result is valid until the next call. */
@@ -22,6 +23,7 @@ public final class Preprocessing {
     private static void runSteps(TypedBatch batch) {
         DatasetContract contract = batch.context().contract();
         List<String> names = contract.columns().stream().map(Column::name).toList();
+        SignedAmount.of(contract).forEach(amount -> amount.apply(batch));
         for (PreprocessStep step : contract.preprocess()) {
             ColumnVector column = batch.column(names.indexOf(step.column()));
             if (step instanceof PreprocessStep.SkipRows skip) {

@@ -39,6 +39,7 @@ public final class RowValidator {
     private final TextDecoder texts;
     private final FieldUnquoter fields;
     private final UniqueKeys keys;
+    private final List<SignedAmount> signs;
     private final RowViolations broken = new RowViolations();
     private final Map<WrongValue, Message> knownReasons = new LastUsed<>(Fault.MAX_REMEMBERED);
     private Scratch scratch;
@@ -85,12 +86,15 @@ public final class RowValidator {
                         .map(column -> new WrittenColumn(column, dialect, Optional.empty()))
                         .toList(),
                 new UniqueKeys(columns, keys),
+                List.of(),
                 fast);
     }
 
     /** Compiles the rules of columns as one table writes them. */
-    RowValidator(CsvDialect dialect, List<WrittenColumn> columns, UniqueKeys keys, boolean fast) {
+    RowValidator(
+            CsvDialect dialect, List<WrittenColumn> columns, UniqueKeys keys, List<SignedAmount> signs, boolean fast) {
         this.columns = columns;
+        this.signs = signs;
         this.fields = new FieldUnquoter(dialect);
         this.checks = columns.stream()
                 .map(column -> fast ? ColumnValidator.of(column, fields) : ColumnValidator.slow(column, fields))
@@ -128,6 +132,7 @@ public final class RowValidator {
                 vector.markAllMissing();
             }
         }
+        signs.forEach(amount -> amount.check(scratch.columns, batch.rows(), broken));
         Optional<SeenKeys> ofSplit = keys.check(batch, scratch.columns, broken);
         TypedBatch typed = typed(batch);
         ofSplit.ifPresent(typed::handOn);
@@ -224,15 +229,24 @@ public final class RowValidator {
 
     private Fault fault(SliceBatch batch, int row, int index, String rule) {
         Column column = checks.get(index).column();
-        byte[] bytes = fields.of(batch, index, row);
+        byte[] bytes = batch.context().present()[index] ? fields.of(batch, index, row) : new byte[0];
         String value = shortened(
                 new String(bytes, Charset.forName(columns.get(index).dialect().charset())), MAX_VALUE_CHARS);
         Message reason = rule.equals(UniqueKeys.RULE)
                 ? keys.reason(row)
-                : knownReasons.computeIfAbsent(
-                        new WrongValue(index, rule, value),
-                        any -> new RejectionMessages(columns.get(index).dialect()).of(column, rule, value));
+                : knownReasons.computeIfAbsent(new WrongValue(index, rule, value), any -> reason(index, rule, value));
         return new Fault(column.name(), rule, value, batch.fault(row, index).orElse(reason));
+    }
+
+    private Message reason(int index, String rule, String value) {
+        return rule.equals(SignedAmount.RULE)
+                ? signs.stream()
+                        .filter(amount -> amount.uses(index))
+                        .findFirst()
+                        .orElseThrow()
+                        .reason(index, value)
+                : new RejectionMessages(columns.get(index).dialect())
+                        .of(checks.get(index).column(), rule, value);
     }
 
     private static String shortened(String text, int limit) {

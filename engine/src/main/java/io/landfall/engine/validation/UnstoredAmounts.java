@@ -1,6 +1,8 @@
 package io.landfall.engine.validation;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.Total;
 import io.landfall.engine.check.UnstoredRows;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /** Adds up what rejected and dropped rows hold of the total that their file states, and of the sums of their dataset. */
@@ -42,7 +45,7 @@ final class UnstoredAmounts {
         for (Map.Entry<Integer, Integer> field : fields(
                         context, (index, column) -> stated.containsKey(String.valueOf(index)))
                 .entrySet()) {
-            Held held = held(batch, rows, field.getKey(), field.getValue(), cells);
+            Held held = held(batch, rows, field.getKey(), field.getValue(), cells, row -> 1);
             amounts.put(field.getKey(), held.amount());
             isUncertain |= held.rows() < rows.cardinality() || isEdited(batch, columns.get(field.getKey()));
         }
@@ -53,8 +56,8 @@ final class UnstoredAmounts {
                 .forEach(rejected::clear);
         Map<String, Held> sums = new HashMap<>();
         fields(context, (index, column) -> context.contract().overview().sums().contains(column.name()))
-                .forEach((column, field) ->
-                        sums.put(columns.get(column).name(), held(batch, rejected, column, field, cells)));
+                .forEach((column, field) -> sums.put(
+                        columns.get(column).name(), held(batch, rejected, column, field, cells, signs(batch, column))));
         return Optional.of(new UnstoredRows(rows.cardinality(), amounts, isUncertain, sums));
     }
 
@@ -70,7 +73,8 @@ final class UnstoredAmounts {
                 .filter(field -> context.columnOfField()[field] == column)
                 .max()
                 .stream()
-                .mapToObj(field -> held(batch, readable, column, field, cells).amount())
+                .mapToObj(field ->
+                        held(batch, readable, column, field, cells, row -> 1).amount())
                 .findFirst()
                 .orElse(BigDecimal.ZERO);
     }
@@ -90,14 +94,35 @@ final class UnstoredAmounts {
         return fields;
     }
 
-    private static Held held(SliceBatch batch, BitSet rows, int column, int field, CellCheck cells) {
-        Charset charset = Charset.forName(batch.context().dialect().charset());
+    private static Held held(
+            SliceBatch batch, BitSet rows, int column, int field, CellCheck cells, IntUnaryOperator signs) {
         return rows.stream()
-                .filter(row -> !batch.isMalformed(row) && batch.fieldCount(row) > field)
-                .mapToObj(row -> new String(batch.data(), batch.start(column, row), batch.length(column, row), charset))
-                .flatMap(cell -> amount(cell, column, cells).stream())
+                .filter(row -> !batch.isMalformed(row) && batch.fieldCount(row) > field && signs.applyAsInt(row) != 0)
+                .mapToObj(row -> amount(text(batch, column, row), column, cells)
+                        .map(amount -> signs.applyAsInt(row) < 0 ? amount.negate() : amount))
+                .flatMap(Optional::stream)
                 .map(amount -> new Held(1, amount))
                 .reduce(Held.NOTHING, Held::plus);
+    }
+
+    /** The sign that each row's amount would be stored with; 0 if that is unclear. */
+    private static IntUnaryOperator signs(SliceBatch batch, int column) {
+        DatasetContract contract = batch.context().contract();
+        SignRule rule =
+                contract.reading().signs().get(contract.columns().get(column).name());
+        if (rule == null) {
+            return row -> 1;
+        }
+        int side = contract.indexOf(rule.column());
+        return row -> batch.context().present()[side]
+                        && batch.fieldCount(row) == batch.context().fields()
+                ? rule.signOf(text(batch, side, row))
+                : 0;
+    }
+
+    private static String text(SliceBatch batch, int column, int row) {
+        Charset charset = Charset.forName(batch.context().dialect().charset());
+        return new String(batch.data(), batch.start(column, row), batch.length(column, row), charset);
     }
 
     private static boolean isEdited(SliceBatch batch, Column column) {

@@ -109,7 +109,7 @@ public final class Validation {
                 .toList();
         return new Compiled(
                 key,
-                new RowValidator(key.dialect(), written, keys, true),
+                new RowValidator(key.dialect(), written, keys, SignedAmount.of(contract), true),
                 keys,
                 key.sampled() ? Optional.of(new RowScreen(contract, key.dialect())) : Optional.empty());
     }

@@ -36,7 +36,7 @@ final class HarmlessSettings {
             of(
                     ReadingRules.class,
                     "open aliases nullWords percents unpivot ignoredColumns inboxNames replacements titleUnit fromTitle marks"
-                            + " oddValues"),
+                            + " oddValues signs"),
             of(Senders.class, "all"),
             of(OverviewColumns.class, "time sums category"),
             of(Summaries.class, "first last means per figures"),

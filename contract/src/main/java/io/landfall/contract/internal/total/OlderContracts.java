@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -137,7 +138,11 @@ public final class OlderContracts {
     }
 
     private static boolean hasOtherScale(DatasetContract older, DatasetContract today, String column) {
-        return older.indexOf(column) >= 0 && !scale(older, column).equals(scale(today, column));
+        return older.indexOf(column) >= 0
+                && !(scale(older, column).equals(scale(today, column))
+                        && Objects.equals(
+                                older.reading().signs().get(column),
+                                today.reading().signs().get(column)));
     }
 
     private static List<BigDecimal> scale(DatasetContract contract, String column) {

@@ -15,6 +15,7 @@ final class SameEvaluation {
         Map<String, Column> before = older.columns().stream().collect(Collectors.toMap(Column::name, column -> column));
         return hasSameSql(older, today)
                 && older.preprocess().equals(today.preprocess())
+                && older.reading().signs().equals(today.reading().signs())
                 && today.columns().stream()
                         .allMatch(column -> rules(column).equals(rules(before.getOrDefault(column.name(), column))));
     }

@@ -105,6 +105,7 @@ public final class SummariseRows {
     /** Whether validation rejects the rows that repeat the key of these rules. */
     static boolean isKeyValidated(Rules rules) {
         return rules.contract().preprocess().isEmpty()
+                && rules.key().stream().noneMatch(rules.contract().reading().signs()::containsKey)
                 && rules.contract().fileRules().keys().contains(rules.key());
     }
 

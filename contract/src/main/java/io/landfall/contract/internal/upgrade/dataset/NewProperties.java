@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.mark.Mark;
@@ -51,6 +52,9 @@ public final class NewProperties {
         }
         if (!contract.reading().fromGroup().isEmpty()) {
             found.add(ReadingRules.FROM_GROUP);
+        }
+        if (!contract.reading().signs().isEmpty()) {
+            found.add(SignRule.PROPERTY);
         }
         if (!contract.reading().fromTitle().isEmpty()) {
             found.add(TitleCell.PROPERTY);
