@@ -21,6 +21,7 @@ enum Field {
     GROSS(Type.MONEY, "Gross|Amount with tax", "Всего|Сумма с НДС", "Brutto|Gesamt"),
     DEBIT(Type.MONEY, "Paid out|Debit", "Расход|Дебет", "Soll|Ausgang"),
     CREDIT(Type.MONEY, "Paid in|Credit", "Приход|Кредит", "Haben|Eingang"),
+    SIDE(Type.TEXT, "Debit/Credit|Dr/Cr", "Дебет/Кредит|Приход/Расход", "Soll/Haben|S/H"),
     BALANCE(Type.LEVEL, "Balance", "Остаток|Сальдо", "Saldo|Kontostand"),
     PLAN(Type.MONEY, "Budget|Plan", "План", "Plan|Budget"),
     ACTUAL(Type.MONEY, "Actual|Spent", "Факт", "Ist"),

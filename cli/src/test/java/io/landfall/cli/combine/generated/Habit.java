@@ -37,6 +37,11 @@ enum Habit {
     ROW_TOTALS(60, CLEAN, kind(Kind.CHANNELS), Values::rowTotals),
     RUNNING_BALANCE(55, CLEAN, kind(Kind.STATEMENT), Values::runningBalance),
     DEBIT_AND_CREDIT(40, CLEAN, kind(Kind.STATEMENT), Values::debitAndCredit),
+    SIGN_COLUMN(
+            25,
+            UNTIDY,
+            kind(Kind.STATEMENT).and(without(DEBIT_AND_CREDIT)).and(Values::hasBothSigns),
+            Values::signColumn),
     COMMENTS(15, CLEAN, always(), Values::comments),
 
     // Groups.
@@ -88,7 +93,9 @@ enum Habit {
     NO_HEADER(
             5,
             UNTIDY,
-            column(Field.DATE).and(sheet -> sheet.lines(Line.Role.HEADER).size() == 1),
+            column(Field.DATE)
+                    .and(without(SIGN_COLUMN))
+                    .and(sheet -> sheet.lines(Line.Role.HEADER).size() == 1),
             Headers::none),
     STRAY_BLANK_LINES(8, UNTIDY, always(), Groups::strayBlankLines),
 
@@ -135,6 +142,13 @@ enum Habit {
     TRIMMED_ZEROS(
             25, CLEAN, without(THOUSANDS_MARKS).and(Spellings::spellsCells), sheet -> sheet.spelling.trimsZeros = true),
     CURRENCY_SIGNS(10, CLEAN, without(UNITS_ROW).and(Spellings::spellsCells), Spellings::currencySigns),
+    CURRENCY_IN_SOME_CELLS(
+            6, UNTIDY, without(WORKBOOK, UNITS_ROW, CURRENCY_SIGNS, WHOLE_AMOUNTS), Spellings::currencyInSomeCells),
+    HALF_CONVERTED_DATES(
+            15,
+            UNTIDY,
+            with(WORKBOOK).and(without(VALUES_AS_TEXT)).and(Spellings::hasEarlyAndLateDays),
+            Spellings::halfConvertedDates),
     NEGATIVES_IN_BRACKETS(15, UNTIDY, Spellings::spellsNegatives, sheet -> sheet.spelling.negativeForm = "(%)"),
     TRAILING_MINUS(
             12,
@@ -149,7 +163,7 @@ enum Habit {
             CLEAN,
             with(DECIMAL_COMMA).and(without(WORKBOOK, OTHER_DELIMITER)),
             sheet -> sheet.spelling.delimiter = ","),
-    LEGACY_CHARSET(25, CLEAN, without(WORKBOOK), Spellings::legacyCharset),
+    LEGACY_CHARSET(25, CLEAN, without(WORKBOOK, CURRENCY_IN_SOME_CELLS), Spellings::legacyCharset),
     UTF_16(
             5,
             CLEAN,

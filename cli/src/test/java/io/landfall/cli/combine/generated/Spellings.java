@@ -2,7 +2,11 @@ package io.landfall.cli.combine.generated;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Habits that choose how dates, numbers and the file are spelled. */
 final class Spellings {
@@ -60,6 +64,47 @@ final class Spellings {
 
     static void currencySigns(Sheet sheet) {
         sheet.spelling.moneyForm = sheet.word("£%|$%", "% руб.|% р.", "% €|% EUR");
+    }
+
+    /** Some amounts name one currency, by its sign or by its code. */
+    static void currencyInSomeCells(Sheet sheet) {
+        List<String> forms =
+                sheet.pick(List.of(List.of("₦%", "NGN %"), List.of("₱%", "PHP %"), List.of("% ₸", "% KZT")));
+        Field field = sheet.mainAmount();
+        for (Line row : sheet.rows()) {
+            if (row.shown(field) instanceof Cell.Figure figure && figure.value().signum() > 0 && sheet.chance(30)) {
+                row.show(field, new Cell.Text(sheet.pick(forms).replace("%", sheet.spelling.spell(figure, true))));
+            }
+        }
+    }
+
+    /** Whether enough dates show that a program converted only the early days. */
+    static boolean hasEarlyAndLateDays(Sheet sheet) {
+        List<Integer> days = sheet.rows().stream()
+                .flatMap(row -> row.shown(Field.DATE) instanceof Cell.Day day
+                        ? Stream.of(day.date().getDayOfMonth())
+                        : Stream.empty())
+                .distinct()
+                .toList();
+        long early = days.stream().filter(day -> day <= 12).count();
+        return early >= 6 && days.size() - early >= 3;
+    }
+
+    /** A spreadsheet program has opened a text with the other order of day and month. */
+    static void halfConvertedDates(Sheet sheet) {
+        DateTimeFormatter written =
+                DateTimeFormatter.ofPattern(sheet.word("dd/MM/uuuu|M/d/uuuu", "dd.MM.uuuu", "dd.MM.uuuu"), Locale.ROOT);
+        for (Line line : sheet.lines) {
+            if (line.shown(Field.DATE) instanceof Cell.Day day) {
+                LocalDate date = day.date();
+                line.show(
+                        Field.DATE,
+                        date.getDayOfMonth() > 12
+                                ? new Cell.Text(written.format(date))
+                                : new Cell.Day(
+                                        LocalDate.of(date.getYear(), date.getDayOfMonth(), date.getMonthValue())));
+            }
+        }
     }
 
     static void legacyCharset(Sheet sheet) {

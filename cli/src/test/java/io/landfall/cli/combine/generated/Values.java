@@ -138,6 +138,25 @@ final class Values {
         }
     }
 
+    /** Unless the amounts add up to nothing, as those of a journal do. */
+    static boolean hasBothSigns(Sheet sheet) {
+        List<BigDecimal> amounts =
+                sheet.rows().stream().map(row -> row.figure(Field.AMOUNT)).toList();
+        return amounts.stream().map(BigDecimal::signum).distinct().count() > 1
+                && amounts.stream().reduce(BigDecimal.ZERO, BigDecimal::add).signum() != 0;
+    }
+
+    /** The amounts show no sign. Sums are those of the true amounts. */
+    static void signColumn(Sheet sheet) {
+        sheet.addColumn(sheet.columns.indexOf(Field.AMOUNT) + 1, Field.SIDE);
+        String[] words = sheet.word("Debit/Credit|DR/CR|D/C", "Дебет/Кредит|Расход/Приход", "Soll/Haben|S/H")
+                .split("/", -1);
+        for (Line row : sheet.rows()) {
+            BigDecimal amount = row.figure(Field.AMOUNT);
+            row.put(Field.SIDE, words[amount.signum() < 0 ? 0 : 1]).show(Field.AMOUNT, new Cell.Figure(amount.abs()));
+        }
+    }
+
     static void comments(Sheet sheet) {
         sheet.addColumn(sheet.columns.size(), Field.COMMENT);
         some(sheet).forEach(row -> row.put(Field.COMMENT, sheet.pick(Vocabulary.of(Field.COMMENT, sheet.language))));
