@@ -9,6 +9,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.layout.CorrectionName;
 import io.landfall.contract.ledger.Ledger;
+import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.deployer.terminal.Refusal;
@@ -105,7 +106,12 @@ final class CombineFolder {
                 DatasetContract contract = process(job, files, plan);
                 String dataset = contract.dataset();
                 History history = History.read(job.store(), dataset);
-                remarks.add(contract, given.isEmpty(), history.state(), new Ledger(job.store()).newest(dataset));
+                List<LedgerEntry> newest = new Ledger(job.store()).newest(dataset);
+                remarks.add(contract, given.isEmpty(), history.state(), newest);
+                if (interview.recommends()) {
+                    newest.forEach(entry -> remarks.addUnconfirmed(
+                            entry, interview.recommended(entry.file().name())));
+                }
                 remarks.addZone(contract, job.store());
                 Path file = writers.isEmpty() ? out : WriteTable.beside(out, dataset);
                 checkReplaceable(file);

@@ -38,6 +38,9 @@ final class Interview implements Questions {
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<String, String> unseen = new TreeMap<>();
 
+    /** The questions whose recommendations were taken, by the names of their files. */
+    private final Map<String, List<Question>> recommended = new HashMap<>();
+
     /** The answers to the questions of the draft, by their texts. A file may ask the same again. */
     private final Map<String, String> ofDraft = new HashMap<>();
 
@@ -82,6 +85,7 @@ final class Interview implements Questions {
         stated = changed;
         decisions.clear();
         unseen.clear();
+        recommended.clear();
         ofDraft.clear();
     }
 
@@ -104,6 +108,16 @@ final class Interview implements Questions {
     /** Why files look unusual that were taken although no person has looked at them, by their names. */
     Map<String, String> unseen() {
         return Collections.unmodifiableMap(unseen);
+    }
+
+    /** The questions of a file that no person has answered. */
+    List<Question> recommended(String file) {
+        return recommended.getOrDefault(file, List.of());
+    }
+
+    /** Whether all answers are only recommendations. */
+    boolean recommends() {
+        return mode == Mode.RECOMMENDED;
     }
 
     @Override
@@ -159,6 +173,12 @@ final class Interview implements Questions {
         if (chosen.isPresent()) {
             Choice choice = chosen.get();
             Optional<Message> refusal = DirectAnswers.answer(job, open.dataset(), open.question(), choice);
+            if (refusal.isEmpty() && recommends()) {
+                open.files()
+                        .forEach(file -> recommended
+                                .computeIfAbsent(file.name(), any -> new ArrayList<>())
+                                .add(open.question()));
+            }
             if (refusal.isPresent()) {
                 progress.clear();
                 terminal.complain(terminal.bad(Terminal.plain(refusal.get().english())));

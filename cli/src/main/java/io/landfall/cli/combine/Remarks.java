@@ -1,5 +1,6 @@
 package io.landfall.cli.combine;
 
+import io.landfall.cli.statement.UnprovenAnswers;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
@@ -10,6 +11,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.draft.FolderDraft;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.DatasetChecks;
@@ -38,6 +40,9 @@ final class Remarks {
 
     /** They count, and are amber. */
     final Map<String, String> warnings = new TreeMap<>();
+
+    /** What recommended answers left out of those that count. */
+    final UnprovenAnswers unproven = new UnprovenAnswers();
 
     /** They rightly don't count, or only in part. */
     final Map<String, String> leftOut = new TreeMap<>();
@@ -68,6 +73,16 @@ final class Remarks {
             String text = "the rows lack their time, which needs a formula. "
                     + SqlCheck.noEngine().english();
             proposal.files().forEach(file -> drafted.put(file.name(), text));
+        }
+    }
+
+    /** Takes the answers of a file that was added as mere recommendations. */
+    void addUnconfirmed(LedgerEntry entry, List<Question> questions) {
+        String name = entry.file().name();
+        CheckList checked = checks.get(name);
+        if (checked != null && entry.statement().isPresent()) {
+            unproven.add(name, entry.statement().get(), questions);
+            checks.put(name, UnprovenAnswers.checks(checked, entry.statement()));
         }
     }
 

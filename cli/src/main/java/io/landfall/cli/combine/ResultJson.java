@@ -32,7 +32,9 @@ final class ResultJson {
             answers.add(decision.answer().orElse(null));
         }
         Remarks remarks = result.remarks();
-        put(json.putArray("warnings"), remarks.warnings);
+        ArrayNode warnings = json.putArray("warnings");
+        remarks.unproven.warnings().forEach(warnings::add);
+        put(warnings, remarks.warnings);
         put(json.putArray("refused"), remarks.refused);
         put(json.putArray("waiting"), remarks.waiting);
         put(json.putArray("leftOut"), remarks.leftOut);

@@ -43,6 +43,10 @@ final class Summary {
 
     void print(Result result, boolean withAnswers) {
         result.tables().forEach(table -> printTotals(table, result.remarks()));
+        section(
+                terminal.busy("Left out without proof"),
+                result.remarks().unproven.warnings(),
+                Integer.MAX_VALUE);
         if (withAnswers) {
             section(
                     "Recommended answers that were taken",

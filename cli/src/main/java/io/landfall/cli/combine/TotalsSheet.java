@@ -46,6 +46,9 @@ final class TotalsSheet {
                 .ifPresent(zone -> add(Line.Style.PLAIN, ZoneNames.beside(zone).english()));
         PeriodTotals.of(table, Integer.MAX_VALUE).forEach(this::add);
         sentences.missing(remarks).forEach(missing -> add(Line.Style.WARNING, missing));
+        remarks.unproven
+                .warnings(file -> !table.otherFiles().contains(file))
+                .forEach(warning -> add(Line.Style.WARNING, warning));
         notes.forEach(note -> add(Line.Style.WARNING, note));
         if (result.hasOpenQuestions()) {
             add(Line.Style.WARNING, "The result is not final, since a question is open.");
@@ -73,7 +76,8 @@ final class TotalsSheet {
     void add(CountingFile file, MonthTotals totals) {
         String name = file.version().name();
         CheckList checks = remarks.checks.getOrDefault(name, new CheckList(List.of()));
-        boolean isAmber = remarks.warnings.containsKey(name);
+        String unproven = remarks.unproven.about(name).english();
+        boolean isAmber = remarks.warnings.containsKey(name) || !unproven.isEmpty();
         List<Object> cells = new ArrayList<>(List.of(
                 name,
                 BigDecimal.valueOf(totals.rows().values().stream()
@@ -88,6 +92,7 @@ final class TotalsSheet {
                         : checks.title().english());
         cells.add(Stream.of(
                         remarks.warnings.getOrDefault(name, ""),
+                        unproven,
                         rejected > 0
                                 ? "its rejected rows are in "
                                         + table.rejectedFile().getFileName()

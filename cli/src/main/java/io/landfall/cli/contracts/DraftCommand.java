@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Statement;
 import io.landfall.engine.draft.ContractDraft;
 import io.landfall.engine.draft.Questions;
 import io.landfall.engine.draft.Stated;
@@ -134,7 +135,7 @@ public final class DraftCommand implements Callable<Integer> {
             context.out().flush();
             context.err().println();
         }
-        printTrials(files, draft.trials());
+        printTrials(files, draft.trials(), !asks || !draft.waiting().isEmpty());
         draft.waiting().stream()
                 .limit(MAX_FILES)
                 .forEach(question -> context.err().println("In the inbox it would wait for an answer: " + question));
@@ -156,7 +157,7 @@ public final class DraftCommand implements Callable<Integer> {
     }
 
     /** Of many files, prints those that most need attention, and the sum of all. */
-    private void printTrials(List<SourceFile> files, List<ContractTrial> trials) {
+    private void printTrials(List<SourceFile> files, List<ContractTrial> trials, boolean isUnconfirmed) {
         TrialText text = new TrialText(context.err(), 1);
         IntStream.range(0, files.size())
                 .boxed()
@@ -164,7 +165,7 @@ public final class DraftCommand implements Callable<Integer> {
                         .thenComparing(i -> -trials.get(i).notes().size()))
                 .limit(MAX_FILES)
                 .sorted()
-                .forEach(i -> text.print(files.get(i).name(), trials.get(i)));
+                .forEach(i -> text.print(files.get(i).name(), trials.get(i), statement(trials.get(i), isUnconfirmed)));
         if (files.size() > MAX_FILES) {
             long rows = trials.stream().mapToLong(ContractTrial::rows).sum();
             long rejected = trials.stream().mapToLong(ContractTrial::rejected).sum();
@@ -174,6 +175,13 @@ public final class DraftCommand implements Callable<Integer> {
             err.println("Files with rejected rows or failed checks: " + faulty + ". " + VerbLine.program()
                     + " try shows every file.");
         }
+    }
+
+    /** A draft shows a statement only for lines that may be lost. */
+    private static Optional<Statement> statement(ContractTrial trial, boolean isUnconfirmed) {
+        return trial.statement()
+                .map(found -> isUnconfirmed ? found.unconfirmed() : found)
+                .filter(found -> found.item(Statement.Kind.UNPROVEN).isPresent());
     }
 
     private static boolean hasFault(ContractTrial trial) {

@@ -2,7 +2,10 @@ package io.landfall.cli.contracts;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.cli.statement.UnprovenAnswers;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.TableSample;
@@ -22,6 +25,7 @@ final class TrialJson {
         ObjectNode all = Json.mapper().createObjectNode();
         ArrayNode files = all.putArray("files");
         outcomes.forEach(outcome -> add(files.addObject(), outcome, contract));
+        TryCommand.unproven(outcomes).warnings().forEach(all.putArray("warnings")::add);
         return all.toString();
     }
 
@@ -57,7 +61,18 @@ final class TrialJson {
                 trial.flatMap(ContractTrial::layout)
                         .map(layout -> layout.inWords().english())
                         .orElse(null));
-        file.set("checks", stored.map(each -> each.checks().json()).orElseGet(file::arrayNode));
+        file.set(
+                "checks",
+                stored.map(each -> outcome.isUnconfirmed()
+                                ? UnprovenAnswers.checks(each.checks(), each.statement())
+                                : each.checks())
+                        .map(CheckList::json)
+                        .orElseGet(file::arrayNode));
+        file.set(
+                "statement",
+                stored.flatMap(any -> outcome.statement())
+                        .map(found -> new ShownStatement(found).json())
+                        .orElse(null));
         file.putPOJO(
                 "parameters", new TreeMap<>(trial.map(ContractTrial::parameters).orElse(Map.of())));
         stored.flatMap(each -> RunVerdict.of(each.notes()))

@@ -1,12 +1,16 @@
 package io.landfall.cli.contracts;
 
+import io.landfall.cli.statement.StatementText;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.message.Phrases;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.engine.trial.ContractTrial;
 import io.landfall.engine.trial.ContractTrial.Violation;
@@ -14,6 +18,7 @@ import io.landfall.engine.validation.RejectedRow;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -34,7 +39,7 @@ record TrialText(PrintStream stream, int examples) {
     void print(TryCommand.Outcome outcome, DatasetContract contract) {
         String name = UntrustedText.line(outcome.name(), 100);
         outcome.trial().ifPresent(trial -> {
-            print(outcome.name(), trial);
+            print(outcome.name(), trial, outcome.statement());
             table(
                     "  ",
                     TryCommand.headers(trial, contract),
@@ -42,6 +47,9 @@ record TrialText(PrintStream stream, int examples) {
                             .map(row ->
                                     row.stream().map(value -> value.orElse("")).toList())
                             .toList());
+            if (trial.statement().isPresent() && trial.stored().kept().isEmpty()) {
+                stream.println();
+            }
             results(trial);
         });
         outcome.obstacle()
@@ -55,8 +63,8 @@ record TrialText(PrintStream stream, int examples) {
         }
     }
 
-    /** Prints how many rows pass, why others don't, and how the file was read. */
-    void print(String name, ContractTrial trial) {
+    /** Prints how many rows pass, why others don't, and how the file was read. A statement replaces the checks that passed. */
+    void print(String name, ContractTrial trial, Optional<Statement> statement) {
         stream.printf(
                 Locale.ROOT,
                 "%s: %,d of %,d rows pass%s%n",
@@ -71,12 +79,14 @@ record TrialText(PrintStream stream, int examples) {
         trial.checks()
                 .failures()
                 .forEach(failure -> stream.println("  Check failed: " + failure.onOneLine(LONGEST_REASON)));
-        trial.checks()
-                .withoutFailures()
+        (statement.isPresent()
+                        ? trial.checks().claims(Check.State.NOT_CHECKED)
+                        : trial.checks().withoutFailures())
                 .ifAny()
                 .ifPresent(others -> stream.println("  Checks: " + others.onOneLine(LONGEST_REASON)));
         trial.notes().stream()
                 .filter(note -> !CheckList.isReason(note))
+                .filter(note -> statement.isEmpty() || !ShownStatement.replaces(note))
                 .forEach(note ->
                         stream.println((RunVerdict.isNote(note) ? "  " : "  Note: ") + note.onOneLine(LONGEST_REASON)));
         if (!trial.parameters().isEmpty()) {
@@ -89,6 +99,7 @@ record TrialText(PrintStream stream, int examples) {
                                     MAX_PARAMETERS)
                             .onOneLine(2 * MAX_CELL));
         }
+        statement.ifPresent(found -> StatementText.lines(found).forEach(stream::println));
     }
 
     private void results(ContractTrial trial) {

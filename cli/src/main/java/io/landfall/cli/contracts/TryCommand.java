@@ -3,6 +3,7 @@ package io.landfall.cli.contracts;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.context.WrongInputException;
+import io.landfall.cli.statement.UnprovenAnswers;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
@@ -11,6 +12,7 @@ import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Statement;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.inspection.InspectContent;
 import io.landfall.engine.manifest.Inspection;
@@ -127,11 +129,37 @@ public final class TryCommand implements Callable<Integer> {
         context.out().println(effects.english());
     }
 
-    /** What would become of a file. It has a trial if its rows were read, and an obstacle unless they would count. */
-    record Outcome(String name, Optional<ContractTrial> trial, Optional<UnreadableFileException> obstacle) {
+    /**
+     * What would become of a file. It has a trial if its rows were read, and an obstacle unless they would count.
+     *
+     * @param recommended the questions whose recommendations were taken
+     */
+    record Outcome(
+            String name,
+            Optional<ContractTrial> trial,
+            Optional<UnreadableFileException> obstacle,
+            List<Question> recommended) {
         Optional<Question> question() {
             return obstacle.flatMap(UnreadableFileException::question);
         }
+
+        boolean isUnconfirmed() {
+            return !recommended.isEmpty();
+        }
+
+        Optional<Statement> statement() {
+            return trial.flatMap(ContractTrial::statement).map(found -> isUnconfirmed() ? found.unconfirmed() : found);
+        }
+    }
+
+    static UnprovenAnswers unproven(List<Outcome> outcomes) {
+        UnprovenAnswers unproven = new UnprovenAnswers();
+        outcomes.stream()
+                .filter(outcome -> outcome.isUnconfirmed() && outcome.obstacle().isEmpty())
+                .forEach(outcome -> outcome.trial()
+                        .flatMap(ContractTrial::statement)
+                        .ifPresent(statement -> unproven.add(outcome.name(), statement, outcome.recommended())));
+        return unproven;
     }
 
     private void tryFiles(DatasetContract contract) throws WrongInputException, IOException {
@@ -148,6 +176,8 @@ public final class TryCommand implements Callable<Integer> {
         } finally {
             if (json) {
                 context.out().println(TrialJson.of(outcomes, contract));
+            } else {
+                unproven(outcomes).warnings().forEach(warning -> context.out().println("Warning: " + warning));
             }
         }
         long waiting = outcomes.stream()
@@ -175,13 +205,15 @@ public final class TryCommand implements Callable<Integer> {
 
     private Outcome outcome(DatasetContract contract, String name) throws WrongInputException, IOException {
         Map<String, String> answers = new HashMap<>();
+        List<Question> recommended = new ArrayList<>();
         while (true) {
             Outcome outcome = outcome(contract, name, answers);
             Optional<Question> open = outcome.question()
                     .filter(question -> yes && !question.recommendsNone() && !answers.containsKey(question.id()));
             if (open.isEmpty()) {
-                return outcome;
+                return new Outcome(name, outcome.trial(), outcome.obstacle(), recommended);
             }
+            recommended.add(open.get());
             answers.put(open.get().id(), open.get().recommended().orElseThrow().value());
         }
     }
@@ -216,9 +248,10 @@ public final class TryCommand implements Callable<Integer> {
                     Optional.of(trial),
                     contract.fileRules().permit(trial.rows(), trial.rejected())
                             ? Optional.empty()
-                            : Optional.of(new UnreadableFileException("limits", Message.of("try.file-rules"))));
+                            : Optional.of(new UnreadableFileException("limits", Message.of("try.file-rules"))),
+                    List.of());
         } catch (UnreadableFileException e) {
-            return new Outcome(name, Optional.empty(), Optional.of(e));
+            return new Outcome(name, Optional.empty(), Optional.of(e), List.of());
         }
     }
 

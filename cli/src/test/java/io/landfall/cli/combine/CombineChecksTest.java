@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,36 @@ class CombineChecksTest {
         JsonNode result = new ObjectMapper().readTree(combine("in", "--out", "all.csv", "--yes", "--json"));
 
         assertThat(result.get("warnings")).singleElement().asString().contains("do not add up");
+    }
+
+    private void writeTargets() throws IOException {
+        Path in = Files.createDirectory(root.resolve("in"));
+        for (String month : List.of("2026-03", "2026-04")) {
+            Files.writeString(in.resolve(month + ".csv"), """
+                    day,item,amount
+                    @-01,tea,11.50
+                    @-02,fig,20.25
+                    @-03,rye,47.00
+                    @-04,oat,3.10
+                    Total,,81.85
+                    Target,,600.00
+                    """.replace("@", month));
+        }
+    }
+
+    @Test
+    void linesThatRecommendationsLeaveOutGetOneWarningForAllFiles() throws IOException {
+        writeTargets();
+
+        JsonNode result = new ObjectMapper().readTree(combine("in", "--out", "all.csv", "--yes", "--json"));
+
+        assertThat(result.get("warnings"))
+                .singleElement()
+                .asString()
+                .contains("2026-03.csv, 2026-04.csv: ", "2 lines with 1,200.00", "line 7 (Target | 600.00)");
+        assertThat(combine("in", "--out", "all.csv", "--yes"))
+                .containsOnlyOnce("1,200.00")
+                .contains("no figures are left out: failed for 2 files");
     }
 
     @Test

@@ -86,6 +86,25 @@ class InterviewTest {
     }
 
     @Test
+    void anAnswerThatAPersonTypedIsNoCauseForAWarning() throws IOException {
+        Files.writeString(root.resolve("in/june.csv"), """
+                Day,Fruit,Crates
+                2026-06-01,Plum,14
+                2026-06-02,Plum,19
+                2026-06-03,Pear,8
+                Total,,41
+                Target,,600
+                """);
+
+        assertThat(combine(0, "", "--json --yes").get("warnings").toString()).contains("line 6 (Target | 600)");
+        out.reset();
+        JsonNode typed = combine(0, "yes\n", "--json");
+
+        assertThat(typed.get("rows").asInt()).isEqualTo(4);
+        assertThat(typed.get("warnings")).isEmpty();
+    }
+
+    @Test
     void enterChoosesNothingIfNoAnswerIsRecommended() throws IOException {
         JsonNode result = combine(0, "\n1\n", "--json");
 

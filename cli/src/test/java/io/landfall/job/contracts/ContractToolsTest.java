@@ -220,6 +220,32 @@ class ContractToolsTest {
     }
 
     @Test
+    void aRecommendedAnswerLeavesItsLinesUnproven() throws IOException {
+        String rows =
+                "Day,Item,Amount\n2026-03-01,tea,11.50\n2026-03-02,fig,20.25\n2026-03-03,rye,47.00\nTotal,,78.75\n";
+        Files.writeString(folder.resolve("clean.csv"), rows);
+        Files.writeString(folder.resolve("a.csv"), rows + "Target,,600.00\n");
+        Files.writeString(folder.resolve("b.csv"), rows + "Target,,50.00\n");
+        assertThat(run("draft", "clean.csv", "--out", "sales.odcs.yaml")).isZero();
+
+        assertThat(run("try", "sales.odcs.yaml", "a.csv", "b.csv", "clean.csv", "--yes"))
+                .isZero();
+        assertThat(out())
+                .containsPattern("left out, not proven +-600.00 +1 line")
+                .contains("line 6: Target | 600.00", "a.csv, b.csv: --yes left out 2 lines with 650.00")
+                .containsOnlyOnce("Warning:")
+                .doesNotContain("no figures are left out", "is a total and is left out");
+
+        assertThat(run("try", "sales.odcs.yaml", "a.csv", "--yes", "--json")).isZero();
+        assertThat(out())
+                .contains(
+                        "{\"kind\":\"unproven\",\"lines\":1,\"amounts\":[\"600.00\"]",
+                        "{\"kind\":\"nothing-left-behind\",\"state\":\"fails\"",
+                        "is a total and is left out",
+                        "\"warnings\":[\"a.csv: ");
+    }
+
+    @Test
     void checksAndTriesTheSqlBesideAContract() throws IOException {
         assertThat(run("draft", "pumps.csv", "--out", "pumps.odcs.yaml")).isZero();
         Path sql = folder.resolve("pumps.sql");
@@ -237,7 +263,10 @@ class ContractToolsTest {
                         pumps.csv: 1 of 3 rows pass. The others:
                           2 rows, first line 2: A has only 1.5
                           Layout: UTF-8, commas, header in line 1
-                          Checks: passed: no row is a sum of others, no figures are left out
+
+                          In the file   3 lines
+                            rejected    2 lines
+                          Counted       1 row
 
                           pump  pressure
                           C     3.5

@@ -76,7 +76,9 @@ final class PageTrial {
 
         browser.driver().get(page.resolve("/files").toString());
         browser.await("tr.stored a", name).click();
-        assertThat(browser.await(".numbers").getText()).contains("60").doesNotContain("57");
+        assertThat(browser.await("#statement .counted .count").getText())
+                .contains("60")
+                .doesNotContain("57");
         browser.await(".sample td", name + " 1");
         browser.screenshot("stored-" + language);
 
