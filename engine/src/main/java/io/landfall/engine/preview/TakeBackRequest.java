@@ -11,6 +11,7 @@ import io.landfall.engine.view.TakeBack;
 import io.landfall.engine.worker.NoAnswerException;
 import io.landfall.engine.worker.WorkerRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
 /** Finds the marks that make the lines of one item of a file's statement rows. It saves nothing. */
@@ -33,5 +34,11 @@ public record TakeBackRequest(FileRef file, Statement.Kind kind) implements Work
                 contract.sha256(),
                 TakeBack.edits(kept.source(), document, kept.answers(hdfs, contract), item.places())
                         .orElseThrow(() -> new NoAnswerException(Message.of("statement.no-mark"))));
+    }
+
+    /** It reads the whole file several times. */
+    @Override
+    public Duration timeLimit() {
+        return Duration.ofMinutes(5);
     }
 }

@@ -106,6 +106,11 @@ final class LineMarks {
                 number -> wanted.get(Math.toIntExact(number)) || !rows.get(Math.toIntExact(number)));
         BitSet examples = shown.where(line -> wanted.get(Math.toIntExact(line.number())));
         BitSet others = shown.where(line -> !rows.get(Math.toIntExact(line.number())));
+        // A mark with a label would win over a new one without.
+        marks.removeIf(mark -> {
+            BitSet lines = mark.mark().isOfLines() ? shown.matching(mark.like().orElseThrow()) : new BitSet();
+            return !lines.isEmpty() && lines.stream().allMatch(examples::get);
+        });
         List<Mark> before = List.copyOf(marks);
         try {
             cover(

@@ -7,6 +7,7 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.sheet.SheetView;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.UntrustedText;
@@ -40,6 +41,7 @@ final class Outcome {
     private final Map<Integer, BitSet> rejectedLines = new HashMap<>();
     private final Map<Integer, BigDecimal> sums = new HashMap<>();
     private List<Table> tables = List.of();
+    private Optional<Statement> statement = Optional.empty();
     private Optional<SheetView.Result> result = Optional.empty();
     private Optional<Message> refusal = Optional.empty();
     private long stored;
@@ -78,6 +80,7 @@ final class Outcome {
     private void read(DatasetContract contract, SourceFile file, LandedFile landed, List<Message> notes)
             throws IOException {
         tables = landed.layout().map(TableLayout::tables).orElse(List.of());
+        statement = landed.layout().flatMap(TableLayout::statement);
         SampleRows sample = new SampleRows(contract).keeping(MAX_ROWS);
         ContractTrial.validate(contract, file, landed, batch -> {
             TypedBatch kept = new Preprocessing().apply(batch);
@@ -142,6 +145,14 @@ final class Outcome {
     /** Empty also if the file is read as its contract declares. */
     List<Table> tables() {
         return tables;
+    }
+
+    /** Where the lines are that the audit proves to follow from the rows. */
+    List<Statement.Place> proven() {
+        return statement
+                .flatMap(found -> found.item(Statement.Kind.PROVEN))
+                .map(Statement.Item::places)
+                .orElse(List.of());
     }
 
     Optional<Table> table(Page page) {

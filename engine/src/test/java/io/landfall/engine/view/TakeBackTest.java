@@ -76,6 +76,25 @@ class TakeBackTest {
     }
 
     @Test
+    void sparesTheTotalThatTheLinesProve() throws IOException {
+        String text = ROWS + "2026-03-05,Deposit,500.00\n2026-03-06,Deposit,70.00\nTotal,,651.85\n";
+
+        DatasetContract after = takenBack(contract("{mark: no-data, like: {in: Item, text: Deposit}}"), text, "6-8");
+
+        assertThat(Reading.of(after, text).rows()).hasSize(6).noneMatch(row -> row.contains("Total"));
+    }
+
+    @Test
+    void takesBackTheLastLineTooIfItIsNoSum() throws IOException {
+        String text = ROWS + "Deposit,,500.00\nRent,,70.00\n";
+
+        DatasetContract after = takenBack(
+                contract("{mark: no-data, like: {text: Deposit}}, {mark: no-data, like: {text: Rent}}"), text, "6-7");
+
+        assertThat(Reading.of(after, text).rows()).hasSize(6);
+    }
+
+    @Test
     void refusesALineThatNoMarkSeparatesFromASum() throws IOException {
         String text = ROWS + "Total,,81.85\nTotal,,500.00\n";
 
