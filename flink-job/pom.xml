@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
+      <artifactId>landfall-audit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
       <artifactId>landfall-engine</artifactId>
     </dependency>
     <dependency>

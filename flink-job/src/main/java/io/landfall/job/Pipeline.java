@@ -18,6 +18,7 @@ import io.landfall.job.preprocessing.PreprocessRows;
 import io.landfall.job.sealing.SealUnit;
 import io.landfall.job.storage.SplitDone;
 import io.landfall.job.storage.StoreRows;
+import io.landfall.job.upgrade.audit.AuditInBackground;
 import io.landfall.job.validation.ValidateRows;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
@@ -112,6 +113,11 @@ public final class Pipeline {
                 .process(new SealUnit(settings))
                 .uid("seal-files")
                 .name("Seal files");
+
+        arrived.flatMap(new AuditInBackground<>(settings, contracts), Types.VOID)
+                .uid("audit-stored-files")
+                .name("Audit stored files")
+                .setParallelism(1);
 
         publish(unknown, ends, "unknown");
         publish(events(claimed, "arrived"), ends, "arrived");

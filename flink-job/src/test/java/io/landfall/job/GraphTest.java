@@ -60,6 +60,7 @@ class GraphTest {
                         "closed-sealed",
                         "clear-inbox-landed",
                         "clear-inbox-sealed",
+                        "audit-stored-files",
                         "publish-unknown",
                         "publish-arrived",
                         "publish-commanded",

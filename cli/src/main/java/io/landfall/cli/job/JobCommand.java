@@ -138,7 +138,9 @@ public final class JobCommand implements Callable<Integer> {
             throw Refusal.wrongInput("the last day " + last + " lies before the first day " + first);
         }
         List<Argument<?>> selection = List.of(Argument.FROM, Argument.TO, Argument.OLDER_CONTRACTS, Argument.CONTRACT);
-        boolean selects = selection.stream().map(Argument::key).anyMatch(arguments::containsKey);
+        boolean selects = selection.stream().map(Argument::key).anyMatch(arguments::containsKey)
+                || arguments.containsKey(Argument.LOST_LINES.key())
+                || arguments.containsKey(Argument.ANSWERED_LINES.key());
         if (verb.optional().containsAll(selection) && selects == arguments.containsKey(Argument.FILE_ID.key())) {
             throw Refusal.wrongInput(
                     selects

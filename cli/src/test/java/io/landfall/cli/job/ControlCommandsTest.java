@@ -30,6 +30,7 @@ class ControlCommandsTest {
             value = {
                 "reprocess climate-daily | which files? give --file, --from and --to, or --older-contracts",
                 "reprocess climate-daily --file a --from 2024-01-01 | --file leaves nothing to choose",
+                "reprocess climate-daily --file a --lost-lines | --file leaves nothing to choose",
                 "answer climate-daily --undo | --undo needs --file or --question",
                 "answer --from-now-on | --from-now-on needs a dataset and an answer",
                 "verify climate-daily | which files? give --file, --from and --to, or --older-contracts",

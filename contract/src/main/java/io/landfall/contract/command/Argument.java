@@ -38,6 +38,8 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
     public static final Argument<String> CONTRACT =
             text("contractSha256", Message.of("argument.contract"), "[0-9a-f]{64}");
     public static final Argument<Boolean> OLDER_CONTRACTS = flag("olderContracts");
+    public static final Argument<Boolean> LOST_LINES = flag("lostLines");
+    public static final Argument<Boolean> ANSWERED_LINES = flag("answeredLines");
     public static final Argument<Boolean> WITHOUT_CORRECTIONS = flag("withoutCorrections");
     public static final Argument<Boolean> WORKBOOK = flag("workbook");
     public static final Argument<String> LANGUAGE = text("language", Message.of("argument.language"), "[a-z]{2,3}");

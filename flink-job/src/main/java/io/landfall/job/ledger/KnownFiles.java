@@ -4,6 +4,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.ChangedLookups;
+import io.landfall.contract.internal.upgrade.audit.LateAudit;
+import io.landfall.contract.internal.upgrade.audit.LateAudits;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -16,8 +18,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Looks files up in the state of their dataset, and reads the ledger entries that it names. */
 public final class KnownFiles implements FileLookup {
@@ -54,6 +58,18 @@ public final class KnownFiles implements FileLookup {
                 contract,
                 files.stream().flatMap(file -> file.accepted().stream()).toList());
         return version -> lookups.outdate(version.stored(), contract);
+    }
+
+    /** Whether a version counts, and its late audit is in one of some groups. */
+    public Predicate<Version> listedIn(String dataset, Set<LateAudit.Group> groups) throws IOException {
+        LateAudits audits = LateAudits.read(hdfs, dataset);
+        Set<String> ids = read(dataset, DatasetState::counting).stream()
+                .filter(version -> audits.of(version)
+                        .filter(audit -> groups.contains(audit.group()))
+                        .isPresent())
+                .map(Version::id)
+                .collect(Collectors.toSet());
+        return version -> ids.contains(version.id());
     }
 
     /**

@@ -56,15 +56,21 @@ public final class ReprocessFiles implements Handler {
         contracts.latest(); // people often give this command right after apply
         ChosenFiles chosen = ChosenFiles.of(order, contracts);
         ReprocessPlan plan = commands.once(order.id(), "plan", ReprocessPlan.class, () -> plan(order, chosen));
-        if (plan.files().isEmpty() && plan.versions().isEmpty()) {
+        if (plan.files().isEmpty()
+                && plan.versions().isEmpty()
+                && plan.waiting().isEmpty()) {
             Message none = Message.of("reprocess.none")
                     .with("dataset", chosen.dataset())
                     .with("choice", chosen.inWords());
-            return chosen.older()
+            return chosen.older() || chosen.isByAudit()
                     ? Answer.done(Message.of("reprocess.nothing-to-do").with("reason", none))
                     : Answer.refused(none);
         }
-        ClaimEach.Claimed all = claim(order, plan.versions(), plan.files());
+        List<Message> waiting = plan.waiting().stream()
+                .map(name -> Message.of("reprocess.waits").with("file", name))
+                .toList();
+        ClaimEach.Claimed all = ClaimEach.Claimed.all(
+                List.of(claim(order, plan.versions(), plan.files()), new ClaimEach.Claimed(List.of(), waiting)));
         return chosen.fileId().isPresent()
                 ? ofOne(all)
                 : all.answer(Message.of("reprocess.many")
@@ -88,7 +94,10 @@ public final class ReprocessFiles implements Handler {
         boolean mayHaveStarted = chosen.older()
                 && (chosen.withFailed() || DoubtPolicy.of(contract).rereadsStoredFiles());
         for (ChosenFiles.Chosen file : chosen.find(new KnownFiles(hdfs), contracts)) {
-            if (!(mayHaveStarted && isUnderway(chosen.dataset(), file.file().path()))) {
+            if (chosen.isByAudit()) {
+                plan.addListed(file);
+            } else if (!(mayHaveStarted
+                    && isUnderway(chosen.dataset(), file.file().path()))) {
                 plan.add(file);
             }
         }

@@ -3,6 +3,7 @@ package io.landfall.job.control.files;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.landfall.contract.internal.history.Decision;
+import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
@@ -26,10 +27,12 @@ import java.util.function.Predicate;
  *
  * @param files the paths whose newest content is no version, such as one that failed
  * @param versions the generations that have the rows of the versions
+ * @param waiting the names of files that are passed over, since they wait for a decision
  */
 record ReprocessPlan(
         List<String> files,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<FileRef> versions) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<FileRef> versions,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> waiting) {
 
     /** Collects a plan, file by file. */
     static final class Builder {
@@ -37,6 +40,7 @@ record ReprocessPlan(
         private final Predicate<Version> differs;
         private final List<String> files = new ArrayList<>();
         private final List<Version> versions = new ArrayList<>();
+        private final List<String> waiting = new ArrayList<>();
 
         /** Beside a newer content that is unread, only the versions whose rows may differ are processed. */
         Builder(Hdfs hdfs, Predicate<Version> differs) {
@@ -61,6 +65,15 @@ record ReprocessPlan(
                                 && !version.stored().sha256().equals(newest.sha256()))
                         .filter(differs)
                         .forEach(versions::add);
+            } else {
+                versions.addAll(chosen.versions());
+            }
+        }
+
+        /** Adds a file that the late audit lists. A newer content that has failed is not what lost the lines. */
+        void addListed(ChosenFiles.Chosen chosen) {
+            if (chosen.file().status() == FileStatus.WAITS) {
+                waiting.add(chosen.file().place().file().name());
             } else {
                 versions.addAll(chosen.versions());
             }
@@ -104,7 +117,8 @@ record ReprocessPlan(
         ReprocessPlan build() {
             return new ReprocessPlan(
                     files,
-                    versions.stream().map(version -> version.stored().file()).toList());
+                    versions.stream().map(version -> version.stored().file()).toList(),
+                    waiting);
         }
     }
 }

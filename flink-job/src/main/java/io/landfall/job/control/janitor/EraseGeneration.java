@@ -1,5 +1,6 @@
 package io.landfall.job.control.janitor;
 
+import io.landfall.contract.internal.upgrade.audit.AuditLayout;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -44,6 +45,8 @@ final class EraseGeneration {
             hdfs.delete(WorkbookRequest.path(file, language));
         }
         hdfs.delete(Layout.sample(file));
+        hdfs.delete(AuditLayout.path(file.dataset(), AuditLayout.finding(file)));
+        hdfs.delete(AuditLayout.path(file.dataset(), AuditLayout.failure(file)));
         List<LedgerEntry> entries = hdfs.ledger().entries(unit).orElse(List.of()).stream()
                 .map(entry -> entry.file().key().equals(file.key()) ? entry.erased() : entry)
                 .map(entry -> entry.withLengths(lengths))

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.upgrade.audit.LateAudit;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.history.KnownFile;
@@ -15,8 +16,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -29,6 +32,7 @@ import java.util.function.Predicate;
  * @param contract identity of the contract that the rows of a version were made under
  * @param older whether that contract must be another one than now, unless the rows that its formulas looked up have changed
  * @param withFailed whether a generation that failed or waits counts like a sealed one for this
+ * @param listed if there are any, a version must count, and the late audit must list it in one of these groups
  */
 public record ChosenFiles(
         String dataset,
@@ -37,16 +41,24 @@ public record ChosenFiles(
         Optional<LocalDate> to,
         Optional<String> contract,
         boolean older,
-        boolean withFailed) {
+        boolean withFailed,
+        Set<LateAudit.Group> listed) {
     /** So many files fit into one answer's plan; more are asked for in several commands. */
     public static final int MOST = 10_000;
 
     /**
-     * Reads the arguments dataset, fileId, from, to, contractSha256, olderContracts.
+     * Reads the arguments dataset, fileId, from, to, contractSha256, olderContracts, lostLines, answeredLines.
      *
      * @throws RefusedException if they contradict each other or choose nothing
      */
     public static ChosenFiles of(Order order, JobContracts contracts) throws IOException, RefusedException {
+        Set<LateAudit.Group> listed = EnumSet.noneOf(LateAudit.Group.class);
+        if (order.isOn(Argument.LOST_LINES)) {
+            listed.add(LateAudit.Group.LOST);
+        }
+        if (order.isOn(Argument.ANSWERED_LINES)) {
+            listed.add(LateAudit.Group.ANSWERED);
+        }
         ChosenFiles chosen = new ChosenFiles(
                 order.dataset(contracts),
                 order.find(Argument.FILE_ID),
@@ -54,8 +66,9 @@ public record ChosenFiles(
                 order.find(Argument.TO),
                 order.find(Argument.CONTRACT),
                 order.isOn(Argument.OLDER_CONTRACTS),
-                order.isOn(Argument.WITH_FAILED));
-        boolean many = chosen.days() || chosen.contract.isPresent() || chosen.older;
+                order.isOn(Argument.WITH_FAILED),
+                Set.copyOf(listed));
+        boolean many = chosen.days() || chosen.contract.isPresent() || chosen.older || chosen.isByAudit();
         if (chosen.fileId.isPresent() && many) {
             throw new RefusedException(Message.of("command.choice.id-and-more"));
         }
@@ -66,6 +79,11 @@ public record ChosenFiles(
             throw new RefusedException(Message.of("command.choice.two-contracts"));
         }
         return chosen;
+    }
+
+    /** Whether it means files that the late audit lists. */
+    public boolean isByAudit() {
+        return !listed.isEmpty();
     }
 
     private boolean days() {
@@ -90,6 +108,14 @@ public record ChosenFiles(
         if (older) {
             words.add(Message.of("command.choice.older"));
         }
+        if (listed.size() > 1) {
+            words.add(Message.of("command.choice.lost-or-answered"));
+        } else if (isByAudit()) {
+            words.add(
+                    listed.contains(LateAudit.Group.LOST)
+                            ? Message.of("command.choice.lost")
+                            : Message.of("command.choice.answered"));
+        }
         return Message.of("common.words").with("words", words);
     }
 
@@ -106,15 +132,17 @@ public record ChosenFiles(
         String now = inForce.sha256();
         List<KnownFile> all = files.all(dataset, fileId);
         Predicate<Version> hasOldLookups = older ? files.withChangedLookups(inForce, all) : any -> false;
+        Predicate<Version> isListed = isByAudit() ? files.listedIn(dataset, listed) : any -> true;
         List<Chosen> found = new ArrayList<>();
         for (KnownFile file : all) {
             List<Version> versions = (takesUnstored() ? file.active() : file.accepted())
                     .stream()
+                            .filter(isListed)
                             .filter(version ->
                                     fits(version.modified(), version.stored().contract(), now)
                                             || (hasOldLookups.test(version) && isWithinDays(version.modified())))
                             .toList();
-            if (!versions.isEmpty() || isChosenWithoutRows(files, file, now)) {
+            if (!versions.isEmpty() || (!isByAudit() && isChosenWithoutRows(files, file, now))) {
                 found.add(new Chosen(file, versions));
             }
             if (found.size() > MOST) {
