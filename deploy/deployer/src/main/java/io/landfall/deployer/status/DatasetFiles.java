@@ -8,6 +8,8 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.audit.AuditList;
+import io.landfall.contract.internal.upgrade.audit.LateAudits;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -33,6 +35,15 @@ public record DatasetFiles(DatasetState state, List<LedgerEntry> entries) {
     /** Reads the state after the entries, so that it is not older than they are. */
     public static DatasetFiles of(LedgerFiles files, String dataset, List<LedgerEntry> entries) throws IOException {
         return new DatasetFiles(History.read(files, dataset).state(), entries);
+    }
+
+    /** What the late audit reports of them, if anything. */
+    Optional<AuditList> audited(LedgerFiles files) throws IOException {
+        if (entries.isEmpty()) {
+            return Optional.empty();
+        }
+        String dataset = entries.get(0).file().dataset();
+        return Optional.of(LateAudits.read(files, dataset).list(dataset, state)).filter(AuditList::hasNews);
     }
 
     /** What became of the file of an entry. */

@@ -3,6 +3,8 @@ package io.landfall.deployer.status;
 import static io.landfall.contract.internal.history.FileStatus.AMBER;
 
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.upgrade.audit.AuditList;
+import io.landfall.contract.internal.upgrade.audit.LateAudit;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.FileReading;
@@ -56,6 +58,11 @@ public final class StatusPage {
         lines.addAll(files(status.files()));
         status.paused().forEach(paused -> lines.add(paused(paused)));
         lines.addAll(attention(status));
+        if (!status.audits().isEmpty()) {
+            lines.add("");
+            lines.add(terminal.strong("Audit of earlier files"));
+            status.audits().forEach(list -> lines.addAll(audited(list)));
+        }
         if (!status.proposed().isEmpty()) {
             lines.add("");
             lines.add(terminal.strong("New datasets"));
@@ -96,6 +103,49 @@ public final class StatusPage {
             status.doubts().forEach(doubt -> doubt.amberLines(terminal).forEach(line -> lines.add("  " + line)));
         }
         return lines;
+    }
+
+    private List<String> audited(AuditList list) {
+        List<String> lines = new ArrayList<>();
+        String start = "  " + list.dataset() + ": ";
+        for (LateAudit.Group group : LateAudit.Group.values()) {
+            List<AuditList.Listed> files = list.of(group);
+            if (files.isEmpty()) {
+                continue;
+            }
+            String count = fileCount(files.size());
+            lines.add(start
+                    + switch (group) {
+                        case LOST -> terminal.bad(count + " lost lines");
+                        case ANSWERED -> terminal.busy("an answer left out lines of " + count);
+                        case UNAUDITED -> terminal.busy(count + " could not be audited");
+                    });
+            files.forEach(file -> lines.add("    "
+                    + Terminal.plain(file.file().name() + ": " + file.message())
+                    + (file.waits() ? "; the file waits for a decision" : "")));
+            if (list.readable(group) > 0) {
+                lines.addAll(advice(list.dataset(), group));
+            }
+        }
+        if (list.remaining() > 0) {
+            lines.add(start + fileCount(list.remaining()) + " still to be audited");
+        }
+        return lines;
+    }
+
+    private static List<String> advice(String dataset, LateAudit.Group group) {
+        return switch (group) {
+            case LOST -> List.of("    To read them again: ./landfall reprocess " + dataset + " --lost-lines");
+            case ANSWERED ->
+                List.of(
+                        "    To answer again: ./landfall reopen " + dataset + " --file <name>",
+                        "    If the answers are right: ./landfall reprocess " + dataset + " --answered-lines");
+            case UNAUDITED -> List.of();
+        };
+    }
+
+    private static String fileCount(int files) {
+        return files == 1 ? "1 file" : String.format(Locale.ROOT, "%,d files", files);
     }
 
     private static boolean isAmber(FileStatus file) {

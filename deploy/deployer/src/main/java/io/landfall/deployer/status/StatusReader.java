@@ -7,6 +7,8 @@ import io.landfall.contract.event.EventData.ServiceState;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.upgrade.audit.AuditList;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.text.FileErrors;
@@ -62,6 +64,7 @@ public final class StatusReader {
         List<FileStatus> files = hdfs ? files(datasets, inbox) : List.of();
         List<PausedDataset> paused = hdfs ? paused() : List.of();
         List<ProposedDataset> proposed = hdfs ? proposed() : List.of();
+        List<AuditList> audits = hdfs ? audits(datasets) : List.of();
         problems.addAll(installation.machineProblems());
         if (kafka && job.state().equals("RUNNING")) {
             inboxProblem.ifPresent(problems::add);
@@ -86,7 +89,8 @@ public final class StatusReader {
                 datasets.stream()
                         .flatMap(dataset -> dataset.doubts(any -> true).stream())
                         .toList(),
-                upgrade);
+                upgrade,
+                audits);
     }
 
     private void kafkaFailed(IOException e) {
@@ -184,6 +188,19 @@ public final class StatusReader {
             hdfsFailed(e);
             return List.of();
         }
+    }
+
+    private List<AuditList> audits(List<DatasetFiles> datasets) {
+        WebHdfsFiles files = new WebHdfsFiles(installation.connections().webHdfs());
+        List<AuditList> lists = new ArrayList<>();
+        try {
+            for (DatasetFiles dataset : datasets) {
+                dataset.audited(files).ifPresent(lists::add);
+            }
+        } catch (IOException e) {
+            hdfsFailed(e);
+        }
+        return lists;
     }
 
     /** A file whose next generation is on its way no longer waits. */

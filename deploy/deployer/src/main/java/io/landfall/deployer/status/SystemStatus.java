@@ -1,5 +1,6 @@
 package io.landfall.deployer.status;
 
+import io.landfall.contract.internal.upgrade.audit.AuditList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param problems folders that can't be used, and what could not be found out
  * @param doubts questions about amber files, whose rows count meanwhile
  * @param upgrade why the upgrade is unfinished, if it is
+ * @param audits the datasets with files of earlier releases that lost lines, could not be audited, or wait for their audit
  */
 public record SystemStatus(
         boolean healthy,
@@ -29,7 +31,8 @@ public record SystemStatus(
         List<OpenQuestion> questions,
         List<String> problems,
         List<OpenQuestion> doubts,
-        Optional<String> upgrade) {
+        Optional<String> upgrade,
+        List<AuditList> audits) {
 
     /** Copies the lists. */
     public SystemStatus {
@@ -41,5 +44,6 @@ public record SystemStatus(
         questions = List.copyOf(questions);
         problems = List.copyOf(problems);
         doubts = List.copyOf(doubts);
+        audits = List.copyOf(audits);
     }
 }

@@ -9,11 +9,21 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.audit.AuditLayout;
+import io.landfall.contract.internal.upgrade.audit.AuditList;
+import io.landfall.contract.internal.upgrade.audit.AuditProgress;
+import io.landfall.contract.internal.upgrade.audit.LateAudit;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Statement;
 import io.landfall.deployer.terminal.Terminal;
+import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +60,10 @@ class DatasetFilesTest {
     }
 
     private String text(DatasetFiles files) {
+        return text(files, List.of());
+    }
+
+    private String text(DatasetFiles files, List<AuditList> audits) {
         return String.join(
                 "\n",
                 page.lines(new SystemStatus(
@@ -63,7 +77,53 @@ class DatasetFilesTest {
                         files.questions(any -> true),
                         List.of(),
                         files.doubts(any -> true),
-                        Optional.empty())));
+                        Optional.empty(),
+                        audits)));
+    }
+
+    @Test
+    void listsAFileThatLostLinesWhileItCounts() throws IOException {
+        Statement.Item lost = new Statement.Item(
+                Statement.Kind.UNPROVEN,
+                2,
+                List.of(new BigDecimal("16444.25")),
+                List.of(),
+                List.of(new Statement.Excerpt("", 7, List.of()), new Statement.Excerpt("", 19, List.of())));
+        Map<String, Object> stored = Map.of(
+                AuditLayout.finding(entry.file()),
+                LateAudit.of(new Statement(List.of("Amount\u001b"), List.of(lost)))
+                        .orElseThrow(),
+                AuditLayout.PROGRESS,
+                new AuditProgress(1200, List.of(), "", 0));
+        LedgerFiles hdfs = new LedgerFiles() {
+            @Override
+            public List<String> names(String folder) {
+                return folder.equals("history/days/audits") ? List.copyOf(stored.keySet()) : List.of();
+            }
+
+            @Override
+            public Optional<byte[]> read(String path) {
+                return Optional.ofNullable(stored.get(path.replace("history/days/audits/", "")))
+                        .map(Json::bytes);
+            }
+        };
+        DatasetFiles counting = files(Decision.Status.ACCEPTED, false, false);
+        AuditList list = counting.audited(hdfs).orElseThrow();
+
+        assertThat(text(counting, List.of(list)))
+                .contains(
+                        "days: 1 file lost lines",
+                        "a.csv: 2 lines are in no row (lines 7, 19): Amount",
+                        "16,444.25",
+                        "./landfall reprocess days --lost-lines",
+                        "days: 1,200 files still to be audited")
+                .doesNotContain("\u001b");
+        assertThat(Json.text(list)).contains("\"group\":", "\"amounts\":[16444.25]", "\"remaining\":1200");
+        assertThat(files(Decision.Status.WITHDRAWN, false, false)
+                        .audited(hdfs)
+                        .orElseThrow()
+                        .files())
+                .isEmpty();
     }
 
     @Test

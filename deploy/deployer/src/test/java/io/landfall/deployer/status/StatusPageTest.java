@@ -154,6 +154,7 @@ class StatusPageTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                Optional.of("the job has not completed a checkpoint yet"));
+                Optional.of("the job has not completed a checkpoint yet"),
+                List.of());
     }
 }
