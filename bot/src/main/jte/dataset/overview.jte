@@ -6,6 +6,7 @@
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.totals.KeptTotals
 @import io.landfall.contract.dataset.DatasetContract
+@import io.landfall.contract.internal.upgrade.audit.LateAudit
 @import io.landfall.engine.preview.ZoneRequest
 @import java.util.List
 @import java.util.Optional
@@ -48,6 +49,10 @@
     @endif
     @if(!hasTotals)<a class="senders" id="to-formulas" href="${home}/formulas">${texts.get("campaign.formulas")}</a>@endif
     @if(hasTotals)@template.dataset.closing(texts, needs)@endif
+    @if(needs.audited().hasNews())
+      !{int unaudited = needs.audited().of(LateAudit.Group.UNAUDITED).size();}
+      <a id="to-audit" href="${home}/audit">${unaudited > 0 ? texts.get("audited.count.UNAUDITED", unaudited) : texts.get("audited.title")}</a>
+    @endif
     <a href="${home}/history">${texts.get("changes.title")}</a>
   </p>
   @if(filled.isPresent())@template.totals(texts = texts, table = filled.get())@endif

@@ -30,6 +30,7 @@
           </div></li>
         @endfor
       @endfor
+      @for(Needs needs : all)@if(needs.hasAuditedFiles())@template.audited.decision(texts, needs, namesDatasets)@endif@endfor
       @for(var each : files)@if(each.file().state() != ShownState.PARTLY)@template.home.files(texts, each, namesDatasets)@endif@endfor
       @for(Needs needs : all)@template.home.late(texts, needs, namesDatasets)@endfor
       @for(var each : files)@if(each.file().state() == ShownState.PARTLY)@template.home.files(texts, each, namesDatasets)@endif@endfor

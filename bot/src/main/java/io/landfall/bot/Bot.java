@@ -206,6 +206,7 @@ final class Bot implements AutoCloseable {
         poll("reminders", new Signal(), parts.reminders::sendDue);
         poll("file-figures", new Signal(), () -> parts.figures.showDue(parts.fileNotifier));
         poll("held-changes", new Signal(), parts.heldNotices::look);
+        poll("audits", new Signal(), parts.audits::look);
         poll("owed-files", new Signal(), parts.owed::prepare);
         poll("digests", new Signal(), parts.digests::showChanged);
         poll("waiting-files", new Signal(), parts.waitingFiles::check);

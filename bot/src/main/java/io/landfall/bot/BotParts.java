@@ -39,6 +39,7 @@ import io.landfall.bot.status.OwedFiles;
 import io.landfall.bot.totals.DatasetRemarks;
 import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.bot.totals.KeptTotals;
+import io.landfall.bot.upgrade.FollowAudits;
 import io.landfall.bot.upload.FreeSpace;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.upload.SenderInbox;
@@ -94,6 +95,7 @@ final class BotParts {
     final FileNotifier fileNotifier;
     final FileFigures figures;
     final HeldNotices heldNotices;
+    final FollowAudits audits;
     final OwedFiles owed;
     final FileCache fileCache;
     final WatchDatasets watchDatasets;
@@ -173,6 +175,7 @@ final class BotParts {
 
         this.figures = new FileFigures(database, datasets, fileTotals, receipts, clock);
         this.heldNotices = new HeldNotices(database, datasets, histories, chats, messages, pending, clock);
+        this.audits = new FollowAudits(database, datasets, histories, hdfs, chats, messages, changes::touch, clock);
         this.owed = new OwedFiles(datasets, totals, clock);
         this.fileNotifier =
                 new FileNotifier(digests, figures, questions, datasets, chats, messages, settings.eraseAfter(), clock);

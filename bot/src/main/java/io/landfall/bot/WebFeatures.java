@@ -49,6 +49,7 @@ import io.landfall.bot.sheet.SheetPages;
 import io.landfall.bot.status.HealthRoute;
 import io.landfall.bot.status.SystemPage;
 import io.landfall.bot.table.TablePages;
+import io.landfall.bot.upgrade.AuditPage;
 import io.landfall.bot.upload.Uploads;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebFeature;
@@ -68,7 +69,7 @@ final class WebFeatures {
                 parts.database,
                 parts.datasets,
                 parts.totals,
-                new FindNeeds(parts.datasets, parts.questions, parts.histories),
+                new FindNeeds(parts.datasets, parts.questions, parts.histories, parts.audits),
                 parts.clock);
     }
 
@@ -87,6 +88,7 @@ final class WebFeatures {
                 new LeftOutPages(parts.database, parts.files, parts.worker, parts.webCommands),
                 new CellPages(parts.datasets, new Lookups(parts.histories, parts.workerAnswers), parts.webCommands),
                 new ContractNotices(parts.datasets, parts.histories, new Lookups(parts.histories, parts.workerAnswers)),
+                new AuditPage(parts.datasets, parts.audits),
                 this::addLinks,
                 new HistoryPages(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
                 new PeriodPages(

@@ -77,8 +77,10 @@ public final class DatasetPages implements WebFeature {
             }
             routes.post("/datasets/{dataset}/" + verb.word(), context -> {
                 Request request = verb.with(Argument.DATASET, dataset(context));
-                commands.answerForm(
-                        context, verb == Verb.REPROCESS ? request.with(Argument.OLDER_CONTRACTS, true) : request);
+                boolean meansOlder = verb == Verb.REPROCESS
+                        && context.formParam(Argument.LOST_LINES.key()) == null
+                        && context.formParam(Argument.ANSWERED_LINES.key()) == null;
+                commands.answerForm(context, meansOlder ? request.with(Argument.OLDER_CONTRACTS, true) : request);
             });
         }
         routes.post("/datasets/{dataset}/propose", context -> {

@@ -10,6 +10,7 @@ import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.file.ShownState;
 import io.landfall.bot.question.OpenQuestions;
 import io.landfall.bot.schedule.MissingFiles;
+import io.landfall.bot.upgrade.FollowAudits;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.reading.Question;
 import java.util.ArrayList;
@@ -28,13 +29,15 @@ public final class FindNeeds {
     private final Datasets datasets;
     private final OpenQuestions questions;
     private final Histories histories;
+    private final FollowAudits audits;
     private final Attention attention;
 
     /** Takes its parts. */
-    public FindNeeds(Datasets datasets, OpenQuestions questions, Histories histories) {
+    public FindNeeds(Datasets datasets, OpenQuestions questions, Histories histories, FollowAudits audits) {
         this.datasets = datasets;
         this.questions = questions;
         this.histories = histories;
+        this.audits = audits;
         this.attention = new Attention(datasets);
     }
 
@@ -67,6 +70,7 @@ public final class FindNeeds {
                         .orElse(Map.of()),
                 histories.read(dataset, DatasetState::held).orElse(List.of()),
                 histories.read(dataset, DatasetState::closed).orElse(List.of()),
+                audits.of(dataset),
                 !DigestFiles.inProgress(transaction, dataset::equals, histories::hasSeen)
                         .isEmpty(),
                 table);

@@ -8,6 +8,8 @@ import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.HeldChange;
+import io.landfall.contract.internal.upgrade.audit.AuditList;
+import io.landfall.contract.internal.upgrade.audit.LateAudit;
 import io.landfall.contract.message.Message;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -29,6 +31,7 @@ import java.util.Optional;
  * @param incomplete which files are missing that the contract expects by name, by the first days of their periods
  * @param held the changes of closed periods that wait for acceptance
  * @param closed the closed periods
+ * @param audited the files of earlier releases that lost lines, or could not be audited
  * @param hasBacklog whether many files are on their way, which may be those that seem to be missing
  * @param table its totals, which say who has delivered
  */
@@ -43,6 +46,7 @@ public record Needs(
         Map<LocalDate, Message> incomplete,
         List<HeldChange> held,
         List<ClosedPeriod> closed,
+        AuditList audited,
         boolean hasBacklog,
         Optional<OverviewTable> table) {
 
@@ -111,8 +115,19 @@ public record Needs(
                 0, fileCount - files.stream().mapToLong(AboutFiles::count).sum());
     }
 
+    /** Whether audited files can be read again. They are one decision together. */
+    public boolean hasAuditedFiles() {
+        return audited.readable(LateAudit.Group.LOST) + audited.readable(LateAudit.Group.ANSWERED) > 0;
+    }
+
     /** The number of decisions. Each file that is not listed counts as one. */
     public long count() {
-        return held.size() + files.size() + moreFiles() + late().size() + incomplete.size() + withoutSender.size();
+        return held.size()
+                + files.size()
+                + moreFiles()
+                + late().size()
+                + incomplete.size()
+                + withoutSender.size()
+                + (hasAuditedFiles() ? 1 : 0);
     }
 }

@@ -1,0 +1,29 @@
+package io.landfall.bot.upgrade;
+
+import io.javalin.http.NotFoundResponse;
+import io.javalin.router.JavalinDefaultRoutingApi;
+import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.web.Pages;
+import io.landfall.bot.web.WebFeature;
+import io.landfall.contract.dataset.DatasetContract;
+import java.util.Map;
+
+/** Lists the files of a dataset that lost lines under an earlier release, or could not be audited. */
+public final class AuditPage implements WebFeature {
+    private final Datasets datasets;
+    private final FollowAudits audits;
+
+    public AuditPage(Datasets datasets, FollowAudits audits) {
+        this.datasets = datasets;
+        this.audits = audits;
+    }
+
+    @Override
+    public void addTo(JavalinDefaultRoutingApi routes) {
+        routes.get("/datasets/{dataset}/audit", context -> {
+            DatasetContract contract =
+                    datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
+            Pages.show(context, "audited/page", Map.of("contract", contract, "list", audits.of(contract.dataset())));
+        });
+    }
+}
