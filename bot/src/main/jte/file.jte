@@ -9,6 +9,7 @@
 @import io.landfall.bot.report.Standing
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.event.EventData.Document
+@import io.landfall.contract.internal.check.ShownStatement
 @import io.landfall.contract.internal.history.FileStatus
 @import io.landfall.contract.ledger.RejectedLine
 @import java.util.List
@@ -37,6 +38,11 @@
     </section>
   @endif
   <div class="file-marks">@template.marks(texts = texts, file = file)</div>
+  <%-- What is lost stands above the button that confirms the file. --%>
+  !{boolean hasLoss = file.known().statement().flatMap(ShownStatement::loss).isPresent();}
+  @if(hasLoss)
+    @template.statement.ofFile(texts = texts, person = person, file = file)
+  @endif
   @if(asked.isPresent())
     @template.question(texts = texts, textColumns = file.textColumns(), asked = asked.get())
     @if(sharing > 1)
@@ -79,7 +85,7 @@
   !{boolean isCharted = file.runVerdict().isPresent() && file.counts() && file.rows().stored() > 0;}
   !{gg.jte.Content reading = @`
     @if(file.known().statement().isPresent())
-      @template.statement.ofFile(texts = texts, person = person, file = file)
+      @if(!hasLoss)@template.statement.ofFile(texts = texts, person = person, file = file)@endif
     @elseif(file.rows().read() > 0)
       !{String rows = "/datasets/" + file.file().dataset() + "/rows?version=" + file.stored().key();}
       <dl class="numbers">

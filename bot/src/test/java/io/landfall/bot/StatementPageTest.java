@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.chat.Browser;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
+import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.sheet.ListedLines;
 import io.landfall.contract.internal.sheet.SheetView;
 import io.landfall.contract.json.Json;
@@ -98,6 +99,27 @@ class StatementPageTest {
             assertThat(words(offices.ask("GET", old, "")))
                     .contains("no figures are left out", "is a total")
                     .doesNotContain("Statement");
+        }
+    }
+
+    @Test
+    void lostLinesStandAboveTheButtonThatConfirmsTheirFile() throws Exception {
+        try (Offices offices = new Offices(folder, Offices.CONTRACT)) {
+            List<Check> checks = List.of(
+                    new Check(Check.Kind.OWN_TOTAL, Check.State.HOLDS),
+                    new Check(Check.Kind.NOTHING_LEFT_BEHIND, Check.State.FAILS, Message.text("lines 101-123")));
+            LedgerEntry entry = TestHistory.entry(TestEvents.file("amber.csv"), "", 4680, TestEvents.BEGIN)
+                    .checks(checks)
+                    .codedNotes(new CheckList(checks).reasons())
+                    .statement(Optional.of(new Statement(List.of("Amount"), List.of(COUNTED, LOST))))
+                    .build();
+            offices.lone.job.history(Offices.DATASET).seal(entry);
+            offices.lone.job.follow(Offices.DATASET);
+
+            assertThat(words(offices.ask("GET", "/files/" + entry.file().key(), "")))
+                    .containsSubsequence("Count these 23 lines", "It is fine", "A check failed", "not checked")
+                    .containsOnlyOnce("In the file")
+                    .doesNotContain("passed");
         }
     }
 
