@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param subject what it is about, such as the name of a column; may be empty
  * @param scope a hash of the file's header, or of whatever else limits the files that one answer fits
- * @param choices two or three, the likeliest first
+ * @param choices two or three; "yes" stands before "no", and otherwise the likeliest is first
  * @param recommendation the index of the recommended choice; -1 if none is safe to take without a person
  */
 public record Question(
@@ -114,9 +114,14 @@ public record Question(
         return recommendation < 0;
     }
 
-    /** The recommended choice, or else the first: what previews and trials assume. */
+    /** What previews and trials assume: the recommended choice, or else the first, unless that leaves out what another keeps. */
     public Choice likeliest() {
-        return recommended().orElse(choices.get(0));
+        return recommended()
+                .or(() -> choices.stream()
+                        .filter(choice -> choice.value().equals("keep")
+                                && choices.get(0).value().equals("leave-out"))
+                        .findFirst())
+                .orElse(choices.get(0));
     }
 
     /** The same question, in which the choice with this index is recommended. */

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>{@link RowTally} looks for sums, headers, hidden lines and swapped dates among the rows. It needs no cells.
- *   <li>{@link StoredValues} compares the stored values with their cells.
+ *   <li>{@link InventedValues} compares the stored values with their cells.
  *   <li>Each other line must be explained: by {@link SumProofs}, {@link DerivedFigures} or {@link Surroundings}, or by a person.
  *   <li>{@link OwnTotal} compares the file's totals with its rows, and {@link OtherSheet} looks at the sheets that were not read.
  * </ol>

@@ -66,6 +66,19 @@ final class Cells {
                 .toString();
     }
 
+    /** Whether a cell has the name of a column, or the first or the last line of it. */
+    static boolean isPartOf(String cell, String name) {
+        String part = key(cell);
+        String whole = key(name);
+        return !part.isEmpty()
+                && (whole.equals(part) || (part.length() > 2 && (whole.startsWith(part) || whole.endsWith(part))));
+    }
+
+    /** The words of a line, without its digits. */
+    static String words(Row row) {
+        return key(String.join("", row.texts()).replaceAll("\\d", ""));
+    }
+
     /** The place of a number's last digit that is not 0: 100 for 1,200, and 0.01 for 1.25. */
     static double lastPlace(double value) {
         double place = Math.pow(10, Math.floor(Math.log10(Math.abs(value))));

@@ -1,14 +1,19 @@
 package io.landfall.audit;
 
 import io.landfall.audit.LeftLine.Verdict;
+import io.landfall.format.value.TotalLabel;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Proves lines that are unlike the rows to be means, counts, shares, taxes or balances. It lists the figures that follow from the rows and
@@ -22,7 +27,17 @@ final class DerivedFigures {
     private static final int MAX_LINES = 2_000;
     private static final int MAX_COLUMNS = 40;
     private static final int MAX_GROUPS = 100;
+
+    /** A figure of five digits. */
+    private static final double LONG_FIGURE = 1e4;
+
     private static final int MAX_RATE = 27;
+    private static final List<Integer> USUAL_RATES = List.of(7, 10, 19, 20, 22);
+
+    /** The last row may be compared with the one a year before. */
+    private static final int QUARTERS = 4;
+
+    private static final int MONTHS = 12;
 
     /** The digits that a line without a word such as "mean" needs. */
     private static final double BEYOND_CHANCE = 2;
@@ -44,7 +59,7 @@ final class DerivedFigures {
         for (int round = 0; round < 2; round++) {
             int[] open = IntStream.range(0, lines.size())
                     .filter(at -> lines.get(at).is(Verdict.OPEN))
-                    .filter(at -> lines.get(at).isUnlike || Looks.hasDerivedWord(lines.get(at).row))
+                    .filter(at -> lines.get(at).isUnlike || Looks.hasDerivedWord(lines.get(at).row) || isInSummary(at))
                     .limit(MAX_LINES)
                     .toArray();
             for (int at : open) {
@@ -56,21 +71,70 @@ final class DerivedFigures {
         }
     }
 
+    /** Whether a line is below all rows, and below a proven line. */
+    private boolean isInSummary(int at) {
+        return at > 0
+                && lines.get(at - 1).place == rows.slots()
+                && lines.get(at - 1).is(Verdict.PROVEN);
+    }
+
     private boolean isDerived(int at) {
         LeftLine line = lines.get(at);
         int[] stated = line.stated().limit(MAX_COLUMNS).toArray();
         double[] digits = IntStream.of(stated)
-                .mapToDouble(column -> DoubleStream.of(
-                                digits(line.figures[column], ofRows(at, column, stated.length)),
-                                digits(line.figures[column], ofLines(at, column)) - 0.5)
-                        .max()
-                        .orElseThrow())
-                .filter(Double::isFinite)
+                .mapToDouble(column -> digits(at, column, stated.length))
                 .toArray();
-        double needed = !line.isUnlike ? 2 * BEYOND_CHANCE : Looks.hasDerivedWord(line.row) ? -0.5 : BEYOND_CHANCE;
-        return digits.length > 0
-                && 2 * digits.length >= stated.length
-                && DoubleStream.of(digits).sum() >= needed;
+        long matched = DoubleStream.of(digits).filter(Double::isFinite).count();
+        // A small figure that matches by chance must not excuse a long one.
+        int longest = IntStream.range(0, stated.length)
+                .boxed()
+                .max(Comparator.comparingDouble(
+                        each -> Math.abs(line.figures[stated[each]]) / Cells.lastPlace(line.figures[stated[each]])))
+                .orElseThrow();
+        boolean agrees =
+                4 * matched >= 3L * stated.length || (2 * matched >= stated.length && Double.isFinite(digits[longest]));
+        return agrees && DoubleStream.of(digits).filter(Double::isFinite).sum() >= needed(at);
+    }
+
+    /** The digits that prove a line. Its words and its place make a match likelier, and a look like that of the rows less likely. */
+    private double needed(int at) {
+        LeftLine line = lines.get(at);
+        boolean followsTotal =
+                isInSummary(at) && (line.isUnlike || line.stated().count() == 1);
+        if (line.isUnlike && Looks.hasDerivedWord(line.row)) {
+            return line.look.namesStatistic() ? -1.5 : -0.5;
+        }
+        return followsTotal ? 0.5 : line.isUnlike ? BEYOND_CHANCE : 2 * BEYOND_CHANCE;
+    }
+
+    private double digits(int at, int column, int stated) {
+        LeftLine line = lines.get(at);
+        double figure = line.figures[column];
+        // To repeat the figure of one row proves nothing.
+        if (!line.isUnlike
+                && !isInSummary(at)
+                && Arrays.stream(rows.figures()[column], 0, rows.slots()).anyMatch(each -> each == figure)) {
+            return Double.NEGATIVE_INFINITY;
+        }
+        return DoubleStream.of(
+                        digits(figure, ofRows(at, column, stated)),
+                        digits(figure, ofLines(at, column)) - 0.5,
+                        isInSummary(at) ? digits(figure, ofTotals(at, column)) + 1 : Double.NEGATIVE_INFINITY)
+                .max()
+                .orElseThrow();
+    }
+
+    /** The usual taxes on the two lines above, and their sum. Invoices have round figures, which match a longer list too easily. */
+    private List<Double> ofTotals(int at, int column) {
+        double above = lines.get(at - 1).figures[column];
+        double before = at > 1 && isInSummary(at - 1) ? lines.get(at - 2).figures[column] : Double.NaN;
+        return DoubleStream.concat(
+                        DoubleStream.of(above + before),
+                        USUAL_RATES.stream()
+                                .flatMapToDouble(
+                                        rate -> DoubleStream.of(above * rate / 100, above * rate / (100 + rate))))
+                .boxed()
+                .toList();
     }
 
     /** How unlikely it is that a figure is one of these by chance, as a power of ten. Minus infinity if it is none. */
@@ -99,15 +163,28 @@ final class DerivedFigures {
         for (int source = 0; source < Math.min(MAX_COLUMNS, rows.figureFields.length); source++) {
             if (source == column || stated <= 2) {
                 derived.addAll(statistics(source, 0, rows.slots()));
-                derived.addAll(statistics(source, from, place));
+                derived.addAll(place - from > 1 ? statistics(source, from, place) : List.of());
             }
         }
-        for (int slot = Math.max(0, place - 1); stated <= 2 && slot <= Math.min(place, rows.slots() - 1); slot++) {
+        boolean mayBeBalance = stated <= 2
+                && (place == 0
+                        || place == rows.slots()
+                        || lines.get(at).row.texts().stream()
+                                .anyMatch(text -> Vocabulary.occursIn(Meaning.CARRIED, text)
+                                        || Vocabulary.occursIn(Meaning.BALANCE, text)));
+        for (int slot = Math.max(0, place - 1); mayBeBalance && slot <= Math.min(place, rows.slots() - 1); slot++) {
             double balance = rows.figures()[column][slot];
             derived.add(balance);
             for (int other = 0; other < Math.min(MAX_COLUMNS, rows.figureFields.length); other++) {
                 derived.addAll(List.of(balance - rows.figures()[other][slot], balance + rows.figures()[other][slot]));
             }
+        }
+        double[] figures = rows.figures()[column];
+        for (int back : place > 0 && Looks.hasDerivedWord(lines.get(at).row)
+                ? List.of(1, QUARTERS, MONTHS)
+                : List.<Integer>of()) {
+            double change = place > back ? figures[place - 1] / figures[place - 1 - back] - 1 : Double.NaN;
+            derived.addAll(List.of(change, 100 * change));
         }
         return derived;
     }
@@ -140,7 +217,8 @@ final class DerivedFigures {
                     values[count - 1],
                     (values[count / 2] + values[(count - 1) / 2]) / 2,
                     Math.sqrt(squares / count),
-                    Math.sqrt(squares / (count - 1)));
+                    Math.sqrt(squares / (count - 1)),
+                    100 * Math.sqrt(squares / (count - 1)) / (sum / count));
         });
     }
 
@@ -155,8 +233,13 @@ final class DerivedFigures {
         }
         return byField.values().stream()
                 .filter(sums -> sums.size() <= Math.min(MAX_GROUPS, rows.count() / 2))
-                .flatMap(sums -> sums.values().stream())
+                .flatMap(sums -> Stream.concat(sums.values().stream(), net(List.copyOf(sums.values()))))
                 .toList();
+    }
+
+    /** Two texts may be the sides of an account. */
+    private static Stream<Double> net(List<Double> sums) {
+        return sums.size() == 2 ? Stream.of(sums.get(0) - sums.get(1)) : Stream.empty();
     }
 
     /** What follows from the sums of all rows, and from the lines nearby: taxes, differences, shares and changes. */
@@ -176,6 +259,7 @@ final class DerivedFigures {
             }
         }
         wholes.addAll(inColumn);
+        boolean isTotal = lines.get(at).look.label() != TotalLabel.NONE;
         for (double base : wholes) {
             boolean isInColumn = inColumn.contains(base);
             derived.add(base);
@@ -183,7 +267,12 @@ final class DerivedFigures {
                     rate <= MAX_RATE && (isInColumn || lines.get(at).stated().count() == 1);
                     rate++) {
                 double tax = base * rate / 100;
-                derived.addAll(List.of(tax, base + tax, tax * 100 / (100 + rate), base * 100 / (100 + rate)));
+                derived.addAll(List.of(tax, tax * 100 / (100 + rate)));
+                // A total that is a little off would match one of these.
+                derived.addAll(
+                        isTotal && Math.abs(base) < LONG_FIGURE * Cells.lastPlace(lines.get(at).figures[column])
+                                ? List.of()
+                                : List.of(base + tax, base * 100 / (100 + rate)));
             }
             for (double other : isInColumn ? wholes : List.<Double>of()) {
                 derived.addAll(List.of(

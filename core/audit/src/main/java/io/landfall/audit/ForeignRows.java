@@ -19,9 +19,14 @@ final class ForeignRows {
     /** Their lines, in order. */
     static List<Long> in(Rows rows, List<Field> fields, boolean isFirst) {
         int[] texts = Field.where(fields, field -> field.type() == Field.Type.TEXT);
-        IntStream headers = IntStream.of(texts)
-                .limit(2)
-                .flatMap(field -> rows.rowsWith(field, fields.get(field).name()))
+        IntStream first = IntStream.range(0, isFirst ? Math.min(rows.size(), FIRST_ROWS) : 0)
+                .filter(row -> !rows.isRejected(row));
+        IntStream headers = IntStream.concat(
+                        first,
+                        IntStream.of(texts)
+                                .limit(1)
+                                .flatMap(field ->
+                                        rows.rowsWith(field, fields.get(field).name())))
                 .filter(row -> repeatsNames(rows, row, fields));
         IntStream misfits = IntStream.range(0, isFirst && rows.size() >= MIN_SAMPLE ? FIRST_ROWS : 0)
                 .filter(row -> !rows.isRejected(row) && hasOnlyTexts(rows, row, fields) && misfits(rows, row, texts));
@@ -32,13 +37,24 @@ final class ForeignRows {
                 .toList();
     }
 
+    /** Whether most of its values are the names of their columns, or a line of them. A year may be such a name. */
     private static boolean repeatsNames(Rows rows, int row, List<Field> fields) {
-        int[] texts = Field.where(fields, field -> field.type() == Field.Type.TEXT);
-        long names = IntStream.of(texts)
-                .filter(field -> Cells.key(rows.text(row, field))
-                        .equals(Cells.key(fields.get(field).name())))
-                .count();
-        return fields.size() > 1 && 2 * names > texts.length && (names > 2 || hasOnlyTexts(rows, row, fields));
+        int names = 0;
+        int others = 0;
+        for (int field : Field.where(fields, each -> each.type() != Field.Type.UNREAD)) {
+            if (!rows.isMissing(row, field)) {
+                String value = fields.get(field).type() == Field.Type.TEXT
+                        ? rows.text(row, field)
+                        : String.valueOf((long) rows.numbers(field)[row]);
+                boolean isName = Cells.isPartOf(value, fields.get(field).name());
+                names += isName ? 1 : 0;
+                others += isName ? 0 : 1;
+            }
+            if (others > 1 + names) {
+                return false;
+            }
+        }
+        return fields.size() > 1 && names > 2 * others && (names > 1 || hasOnlyTexts(rows, row, fields));
     }
 
     private static boolean hasOnlyTexts(Rows rows, int row, List<Field> fields) {

@@ -23,6 +23,7 @@ final class Looks {
     private final int[] identifying;
     private final int[] filled;
     private final int[] longest;
+    private final int[] withDigits;
     private final Map<Object, Integer> traits = new HashMap<>();
     private int rows;
 
@@ -31,13 +32,14 @@ final class Looks {
      *
      * @param names the identifying fields that it fills
      */
-    record Look(BitSet names, RowMarks marks, boolean hasFormula, TotalLabel label) {}
+    record Look(BitSet names, RowMarks marks, boolean hasFormula, TotalLabel label, boolean namesStatistic) {}
 
     Looks(List<Field> fields) {
         this.fields = fields;
         this.identifying = Field.where(fields, Field::identifies);
         this.filled = new int[fields.size()];
         this.longest = new int[fields.size()];
+        this.withDigits = new int[fields.size()];
     }
 
     /** Takes a stored row. */
@@ -46,6 +48,7 @@ final class Looks {
         rows++;
         look.names.stream().forEach(field -> {
             filled[field]++;
+            withDigits[field] += hasDigit(row.text(field)) ? 1 : 0;
             longest[field] = Math.max(longest[field], row.text(field).length());
         });
         Stream.of(look.names, look.marks, look.hasFormula, look.label)
@@ -60,12 +63,7 @@ final class Looks {
         BitSet names = new BitSet();
         TotalLabel label = TotalLabel.NONE;
         for (int field : identifying) {
-            names.set(
-                    field,
-                    !row.isBlank(field)
-                            && !(mayMisfit
-                                    && fields.get(field).type() == Field.Type.DATE
-                                    && !Cells.isDate(row, field)));
+            names.set(field, !row.isBlank(field) && !(mayMisfit && misfits(row, field)));
         }
         for (int field = 0; field < row.size(); field++) {
             if (!row.isBlank(field) && row.type(field).isWritten()) {
@@ -75,7 +73,18 @@ final class Looks {
         }
         RowMarks marks = row.marks();
         int indent = marks.indent() + RowLabels.indent(row, 0) + RowLabels.indent(row, 1);
-        return new Look(names, new RowMarks(marks.outline(), indent, marks.bold()), row.hasSum(), label);
+        return new Look(
+                names,
+                new RowMarks(marks.outline(), indent, marks.bold()),
+                row.hasSum(),
+                label,
+                mayMisfit && names.stream().mapToObj(row::text).anyMatch(RowLabels::mentionsStatistic));
+    }
+
+    private boolean misfits(Row row, int field) {
+        return fields.get(field).type() == Field.Type.DATE
+                ? !Cells.isDate(row, field)
+                : Vocabulary.isMissing(row.text(field));
     }
 
     /**
@@ -85,6 +94,7 @@ final class Looks {
     boolean isUnlike(Look look) {
         return look.label == TotalLabel.SURE
                 || (look.label == TotalLabel.POSSIBLE && count(look.label) == 0 && look.names.cardinality() < 2)
+                || (look.namesStatistic && look.names.cardinality() < 2)
                 || (lacksNames(look) && isRare(look.names))
                 || (look.hasFormula && isRare(true))
                 || count(look.marks) == 0
@@ -103,9 +113,12 @@ final class Looks {
         return traits.getOrDefault(trait, 0);
     }
 
-    /** Whether a line without figures fills several fields, and just those that rows fill. */
-    boolean namesARow(Look look) {
-        return look.names.cardinality() > 1 && count(look.names) > 0 && !isUnlike(look);
+    /** Whether a line without figures fills several fields, and just as rows fill them. */
+    boolean namesARow(Row row, Look look) {
+        return look.names.cardinality() > 1
+                && count(look.names) > 0
+                && !isUnlike(look)
+                && look.names.stream().allMatch(field -> fits(row.text(field), field));
     }
 
     /** Whether a line has only a text in the first field, and that text could name a row. */
@@ -118,12 +131,23 @@ final class Looks {
         return count(look.marks) > 0
                 && !row.isBanner()
                 && look.label == TotalLabel.NONE
+                && fits(text, field)
                 && Character.isLetterOrDigit(text.charAt(0))
                 && text.length() <= longest[field] + longest[field] / 4
                 && !text.contains(":")
-                && !text.endsWith(".")
-                && !text.contains("__")
-                && !Vocabulary.starts(Meaning.FOOTNOTE, text);
+                && !text.endsWith(".");
+    }
+
+    /** A signature and a note fit no field, and a word fits none of codes. */
+    private boolean fits(String text, int field) {
+        return !text.contains("__")
+                && !text.endsWith(":")
+                && (field != identifying[0] || !Vocabulary.starts(Meaning.FOOTNOTE, text))
+                && (hasDigit(text) || withDigits[field] < filled[field]);
+    }
+
+    private static boolean hasDigit(String text) {
+        return text.chars().anyMatch(Character::isDigit);
     }
 
     /** Whether a text says that its line is derived. That proves nothing, but makes a match likelier. */

@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,6 +31,7 @@ final class OtherSheet {
 
     private final TableAudit read;
     private final Set<List<Double>> known = new HashSet<>();
+    private final List<Row> titles = new ArrayList<>();
     private Optional<int[]> fieldOfCell = Optional.empty();
 
     OtherSheet(Grid cells, List<TableAudit> tables) throws IOException {
@@ -38,15 +40,53 @@ final class OtherSheet {
         cells.read(row -> {
             if (fieldOfCell.isPresent()) {
                 take(row, fieldOfCell.get());
-            } else if (seen[0]++ < MAX_TITLES && header(row).isPresent()) {
+            } else if (seen[0]++ < MAX_TITLES && header(row).isPresent() && hasSameTitle()) {
                 fieldOfCell = header(row);
                 tables.forEach(this::remember);
+            } else if (seen[0] == 1 && fitsWithoutHeader(row)) {
+                fieldOfCell = Optional.of(
+                        IntStream.range(0, read.table.columns().fields().size()).toArray());
+                tables.forEach(this::remember);
+                take(row, fieldOfCell.get());
             } else if (IntStream.range(0, row.size())
                     .anyMatch(field -> row.type(field).isNumber())) {
                 others++;
             }
+            if (fieldOfCell.isEmpty() && seen[0] < MAX_TITLES) {
+                titles.add(row);
+            }
             return true;
         });
+    }
+
+    /** The title of another month or office differs in a word. One that differs in more names another measure. */
+    private boolean hasSameTitle() {
+        Set<String> own = words(titles.stream());
+        Set<String> usual =
+                words(read.lines.stream().filter(line -> line.place == 0).map(line -> line.row));
+        return own.stream().filter(word -> !usual.contains(word)).count() <= 1 || usual.isEmpty();
+    }
+
+    private static Set<String> words(Stream<Row> rows) {
+        return rows.flatMap(row -> row.texts().stream())
+                .flatMap(text -> Stream.of(text.toLowerCase(Locale.ROOT).split("\\P{L}+")))
+                .filter(word -> word.length() > 2)
+                .collect(Collectors.toSet());
+    }
+
+    private boolean fitsWithoutHeader(Row row) {
+        List<Field> fields = read.table.columns().fields();
+        return row.extent() <= fields.size()
+                && row.filled() > 2
+                && 4 * row.filled() >= 3 * fields.size()
+                && IntStream.range(0, fields.size())
+                        .allMatch(field -> row.isBlank(field)
+                                || switch (fields.get(field).type()) {
+                                    case FIGURE -> Cells.number(row, field).isPresent();
+                                    case DATE -> Cells.isDate(row, field);
+                                    case TEXT -> true;
+                                    case UNREAD -> false;
+                                });
     }
 
     /** For each field of the table its cell in this sheet, or -1, if the line has nearly all of the names. */

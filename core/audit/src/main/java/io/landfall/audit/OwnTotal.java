@@ -12,12 +12,13 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Compares the totals that a table states with its rows. */
 final class OwnTotal {
+
+    private static final double SURE_DIGITS = 3;
 
     private final TableAudit audit;
     private final RunningSums sums;
@@ -57,6 +58,11 @@ final class OwnTotal {
         } else if (!proven.isEmpty()) {
             audit.checks.add(new Check(Check.Kind.OWN_TOTAL, Check.State.HOLDS));
             checkExtent(proven);
+        }
+        // A row may be a sum by chance. The total of all rows shows that the file counts it.
+        if (proven.stream()
+                .anyMatch(line -> isWhole(line) && line.run.orElseThrow().digits() >= SURE_DIGITS)) {
+            audit.faults.removeIf(fault -> fault.kind() == Finding.Kind.TWICE);
         }
     }
 
@@ -118,18 +124,25 @@ final class OwnTotal {
         return value.setScale(Math.max(0, value.scale()));
     }
 
-    /** A table's only sum that is called just "Total" should have all of its rows. */
+    private boolean isWhole(LeftLine sum) {
+        Run run = sum.run.orElseThrow();
+        return run.matched().stream()
+                .allMatch(column -> sums.parts(column, run.from(), run.to()) == sums.parts(column, 0, sums.size()));
+    }
+
+    /** The last sum should have all rows if it is called just "Total", unlike the other sums. */
     private void checkExtent(List<LeftLine> proven) {
         LeftLine last = proven.get(proven.size() - 1);
         Run run = last.run.orElseThrow();
-        Optional<String> label = last.row.texts().stream()
+        boolean claimsAll = last.row.texts().stream()
                 .map(Vocabulary::wordsOf)
                 .filter(words -> RowLabels.isTotal(words) && !Vocabulary.is(Meaning.SUBTOTAL, words))
-                .findFirst();
-        int column = run.matched().nextSetBit(0);
-        if (proven.size() == 1
-                && label.isPresent()
-                && sums.parts(column, run.from(), run.to()) < sums.parts(column, 0, sums.size())) {
+                .anyMatch(words -> proven.stream()
+                                .filter(other -> (" " + Vocabulary.wordsOf(String.join(" ", other.row.texts())) + " ")
+                                        .contains(" " + words + " "))
+                                .count()
+                        == 1);
+        if (claimsAll && proven.stream().noneMatch(this::isWhole)) {
             audit.faults.add(new Finding(
                     Finding.Kind.OWN_TOTAL,
                     List.of(last.row.line()),

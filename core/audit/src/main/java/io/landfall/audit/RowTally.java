@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * What the audit sees in the rows alone, without the cells. Batches are audited apart and added up, so a file in which each line is a row
  * needs no pass of its own.
  *
- * @param faults at most one of each kind
+ * @param faults those of the first batches that have any
  * @param ends the first and the last row of a file that has several batches
  * @param sums of its rows, in the columns of the ends
  */
@@ -30,6 +30,9 @@ public record RowTally(
 
     /** A broken file may have a fault in every batch. */
     private static final int MAX_FAULTS = 20;
+
+    /** A few rows may add up to another by chance. */
+    private static final int MIN_ROWS_OF_TOTAL = 6;
 
     /** A row with its figures. */
     public record End(long line, List<Double> figures) {}
@@ -66,7 +69,10 @@ public record RowTally(
         if (rowsBefore == 0) {
             SwappedDates.in(rows, fields).ifPresent(faults::add);
         }
-        if (!columns.mayHaveSums() || rows.size() == 0 || (rowsBefore == 0 && isLast)) {
+        if (!columns.mayHaveSums()
+                || rows.size() == 0
+                || rowsOfTable < MIN_ROWS_OF_TOTAL
+                || (rowsBefore == 0 && isLast)) {
             return new RowTally(faults, List.of(), List.of());
         }
         List<double[]> figures =

@@ -29,6 +29,9 @@ final class SumProofs {
     /** The digits of a match that hardly one in a thousand such lines has by chance. */
     private static final double BEYOND_CHANCE = 3;
 
+    /** What it adds that a run begins and ends just where a group does. */
+    private static final double OF_A_GROUP = 0.5;
+
     private final RunningSums sums;
     private final List<LeftLine> lines;
 
@@ -50,21 +53,25 @@ final class SumProofs {
         lines.forEach(line -> line.run = best(line));
         lines.stream().filter(this::isSure).forEach(line -> line.verdict = Verdict.PROVEN);
         Map<Looks.Look, Double> ofPeers = new HashMap<>();
-        for (LeftLine line : lines) {
-            line.run
-                    .filter(run -> run.parts() > 1 && isGroup(run) && agreesMostly(line, run))
-                    .ifPresent(run -> ofPeers.merge(line.look, run.digits() + 0.5, Double::sum));
-        }
+        lines.forEach(line -> ofPeers.merge(line.look, support(line), Double::sum));
         for (LeftLine line : lines) {
             Run run = line.run.filter(this::isGroup).orElse(null);
             if (run != null && line.is(Verdict.OPEN) && (run.parts() > 1 || line.isUnlike)) {
-                double others = ofPeers.getOrDefault(line.look, 0.0) - (run.parts() > 1 ? run.digits() + 0.5 : 0);
-                boolean isLikeSums =
-                        others >= (line.isUnlike ? 0.5 : BEYOND_CHANCE) && (line.isUnlike || agreesMostly(line, run));
+                double others = ofPeers.getOrDefault(line.look, 0.0) - support(line);
+                boolean isLikeSums = others + 1e-9 >= (line.isUnlike ? OF_A_GROUP : BEYOND_CHANCE)
+                        && (line.isUnlike || agreesMostly(line, run));
                 line.verdict = isLikeSums ? Verdict.PROVEN : Verdict.OPEN;
             }
         }
         proveByTotals();
+    }
+
+    /** What a line that has the sum of a whole group says for the others that look like it. */
+    private double support(LeftLine line) {
+        return line.run
+                .filter(run -> isGroup(run) && agreesMostly(line, run))
+                .map(run -> run.parts() > 1 ? run.digits() + OF_A_GROUP : line.isUnlike ? OF_A_GROUP : 0)
+                .orElse(0.0);
     }
 
     private Optional<Run> best(LeftLine line) {
@@ -111,7 +118,9 @@ final class SumProofs {
     }
 
     private static boolean agreesMostly(LeftLine line, Run run) {
-        return 2L * run.matched().cardinality() >= line.stated().count() || run.digits() >= 2 * BEYOND_CHANCE;
+        return 2L * run.matched().cardinality() + (line.isUnlike || run.digits() >= BEYOND_CHANCE ? 1 : 0)
+                        > line.stated().count()
+                || run.digits() >= 2 * BEYOND_CHANCE;
     }
 
     private boolean isSure(LeftLine line) {
@@ -143,7 +152,8 @@ final class SumProofs {
                     .filter(run -> total.is(Verdict.PROVEN) && run.parts() > 1 && evidence(run) >= 2)
                     .ifPresent(run -> run.matched().stream()
                             .forEach(column -> covered[column].set(
-                                    Math.min(index, firstAt(run.from())), Math.max(index, firstAt(run.to())))));
+                                    Math.min(index, firstAt(run.to() - run.from() == sums.size() ? 0 : run.from() + 1)),
+                                    Math.max(index, firstAt(run.to())))));
         }
         for (int at = 0; at < lines.size(); at++) {
             int index = at;

@@ -2,12 +2,13 @@ package io.landfall.audit;
 
 import io.landfall.audit.LeftLine.Verdict;
 import io.landfall.format.record.Row;
-import java.math.BigDecimal;
+import io.landfall.format.value.TotalLabel;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Finds the lines whose figures are not those of the table: titles, headers, and other tables with a header of their own. */
@@ -15,6 +16,7 @@ final class Surroundings {
 
     private static final int FIRST_YEAR = 1900;
     private static final int LAST_YEAR = 2100;
+    private static final int MIN_TITLE = 8;
 
     private final List<Field> fields;
     private final ReadRows rows;
@@ -47,10 +49,7 @@ final class Surroundings {
     }
 
     private boolean isName(Row row, int field) {
-        String key = Cells.key(row.text(field));
-        String name = Cells.key(fields.get(field).name());
-        return !key.isEmpty()
-                && (name.equals(key) || (key.length() > 1 && (name.startsWith(key) || name.endsWith(key))));
+        return Cells.isPartOf(row.text(field), fields.get(field).name());
     }
 
     /** Whether it has several different words, one of them where rows have figures, and no figures but years. */
@@ -66,14 +65,18 @@ final class Surroundings {
         double[] figures =
                 line.stated().mapToDouble(column -> line.figures[column]).toArray();
         boolean areYears = line.stated().allMatch(column -> isYear(line.figures[column]) && !hasYears(column))
+                && (figures.length == 1
+                        ? line.isUnlike && line.look.label() == TotalLabel.NONE && line.row.filled() == 1
+                        : IntStream.range(1, figures.length)
+                                .allMatch(at -> Math.abs(figures[at] - figures[at - 1]) <= 10))
                 && (line.isUnlike
-                        || (figures.length > 1
-                                && IntStream.range(1, figures.length)
-                                        .allMatch(at -> Math.abs(figures[at] - figures[at - 1]) <= 10)));
+                        || DoubleStream.of(figures).distinct().count() > 2
+                        || line.place == 0
+                                && line.stated().allMatch(column -> isName(line.row, rows.figureFields[column])));
         List<Double> all = IntStream.range(0, line.row.size())
                 .mapToObj(field -> Cells.value(line.row, field, "."))
                 .flatMap(Optional::stream)
-                .map(BigDecimal::doubleValue)
+                .map(value -> value.abs().doubleValue())
                 .toList();
         boolean count = all.size() > (line.row.filled() == all.size() ? 1 : 3)
                 && all.get(0) <= 3
@@ -83,6 +86,17 @@ final class Surroundings {
                                         .count()
                         >= 3L * (all.size() - 1);
         return areYears || count;
+    }
+
+    /** The spare lines of a form have only their running numbers. */
+    private boolean hasOnlyItsNumber(LeftLine line) {
+        return line.row.filled() == 1
+                && line.figures[0] > 0
+                && line.place > 0
+                && rows.figures()[0][0] == 1
+                && rows.figures()[0][line.place - 1] == line.place
+                && line.figures[0] > line.place
+                && line.place == rows.slots();
     }
 
     private boolean hasYears(int column) {
@@ -101,12 +115,18 @@ final class Surroundings {
     /** Before any proof: the header, its repetitions, and lines of years or column numbers. */
     void findHeaders() {
         Set<List<String>> above = new HashSet<>();
+        Set<String> titles = new HashSet<>();
         for (int at = 0; at < lines.size(); at++) {
             LeftLine line = lines.get(at);
             if (line.is(Verdict.OPEN)
                     && (at == header
                             || above.contains(line.row.texts())
+                            || (line.isUnlike
+                                    && line.look.label() == TotalLabel.NONE
+                                    && at > header
+                                    && titles.contains(Cells.words(line.row)))
                             || hasCaptions(line)
+                            || hasOnlyItsNumber(line)
                             || isOwnHeader(line.row)
                             || (line.place == 0
                                     && line.stated()
@@ -115,6 +135,9 @@ final class Surroundings {
             }
             if (line.place == 0 && (at <= header ? line.isUnlike : line.is(Verdict.HEADING))) {
                 above.add(line.row.texts());
+            }
+            if (at < header && line.isUnlike && Cells.words(line.row).length() > MIN_TITLE) {
+                titles.add(Cells.words(line.row)); // each page repeats it with another number
             }
         }
     }

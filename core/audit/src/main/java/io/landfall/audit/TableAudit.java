@@ -34,7 +34,7 @@ final class TableAudit {
 
     private final List<Field> fields;
     private final Looks looks;
-    private final List<StoredValues> values;
+    private final List<InventedValues> values;
     private final int[] unreadFigures;
     private boolean hasUnreadable;
 
@@ -44,7 +44,7 @@ final class TableAudit {
         this.rows = new ReadRows(fields);
         this.looks = new Looks(fields);
         this.values = IntStream.range(0, fields.size())
-                .mapToObj(field -> new StoredValues(field, fields.get(field)))
+                .mapToObj(field -> new InventedValues(field, fields.get(field)))
                 .toList();
         this.unreadFigures = new int[fields.size()];
 
@@ -164,7 +164,7 @@ final class TableAudit {
                     && around.isInBody(at)
                     && line.stated().findAny().isEmpty()
                     && !above.contains(line.row.texts())
-                    && ((looks.namesARow(line.look) && (follows || isAmongRows) && !hasWordsForFigures(line))
+                    && ((looks.namesARow(line.row, line.look) && (follows || isAmongRows) && !hasWordsForFigures(line))
                             || (follows
                                     && line.place == rows.slots()
                                     && looks.continuesFirstField(line.row, line.look)));

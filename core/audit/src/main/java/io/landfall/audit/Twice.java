@@ -4,6 +4,7 @@ import io.landfall.format.value.TotalLabel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class Twice {
     private static final int MAX_COLUMNS = 12;
     private static final int MAX_LEADS = 3;
     private static final int SIGNED_WINDOW = 400;
+    private static final int MIN_PARTS_OF_DATED_TOTAL = 10;
 
     /** A plain row is a sum if fewer than one in 10 to this power of such files have its match by chance. */
     private static final double BEYOND_CHANCE = 2.5;
@@ -35,6 +37,7 @@ final class Twice {
     private final List<Field> fields;
     private final long rowsOfFile;
     private final double[][] figures;
+    private final Map<Integer, double[]> sorted = new HashMap<>();
     private Optional<RunningSums> sums = Optional.empty();
     private Optional<int[]> usual = Optional.empty();
 
@@ -107,6 +110,12 @@ final class Twice {
         long stated = DoubleStream.of(own).filter(value -> Math.abs(value) > 0).count();
         TotalLabel label = label(row);
         boolean isUnlike = label != TotalLabel.NONE || lacksNames(row);
+        for (int column = 0; column < own.length && label != TotalLabel.SURE; column++) {
+            own[column] = isListed(column, own[column]) ? Double.NaN : own[column];
+        }
+        if (Double.isNaN(own[lead])) {
+            return;
+        }
         int edge = step < 0 ? row : row + 1;
         boolean isAtEnd = row == 0 || row == rows.size() - 1;
         for (RunningSums.Run run :
@@ -134,6 +143,19 @@ final class Twice {
         }
     }
 
+    /** Whether two other rows have a figure too. Prices from a list often add up to each other, however many digits they have. */
+    private boolean isListed(int column, double figure) {
+        double[] all = sorted.computeIfAbsent(
+                column,
+                any -> Arrays.stream(figures[column], 0, rows.size()).sorted().toArray());
+        int at = Arrays.binarySearch(all, figure);
+        return at >= 0
+                && IntStream.rangeClosed(Math.max(0, at - 2), Math.min(all.length - 1, at + 2))
+                                .filter(other -> all[other] == figure)
+                                .count()
+                        > 2;
+    }
+
     /** The matches whose runs follow each other without a row between, if together they are beyond chance. */
     private List<Long> chained(List<Match> matches) {
         List<Long> found = new ArrayList<>();
@@ -141,8 +163,11 @@ final class Twice {
         for (int at = 1; at <= matches.size(); at++) {
             if (at == matches.size() || start(matches.get(at)) != end(matches.get(at - 1))) {
                 List<Match> chain = matches.subList(first, at);
+                boolean coversAll = end(chain.get(chain.size() - 1)) - start(chain.get(0)) >= rowsOfFile;
                 double digits = chain.stream().mapToDouble(Match::digits).sum();
-                if (chain.size() > 1 && digits - Math.log10((double) rowsOfFile) >= 2 * BEYOND_CHANCE) {
+                if (chain.size() > 1
+                        && digits
+                                >= (coversAll ? BEYOND_CHANCE : 2 * BEYOND_CHANCE + Math.log10((double) rowsOfFile))) {
                     chain.forEach(match -> found.add(rows.line(match.row)));
                 }
                 first = at;
@@ -161,7 +186,7 @@ final class Twice {
 
     /** A sum has no date, or that of its parts. */
     private boolean hasOwnDate(int row, RunningSums.Run run) {
-        return run.to() - run.from() < rows.size() - 1
+        return (run.to() - run.from() < rows.size() - 1 || run.parts() < MIN_PARTS_OF_DATED_TOTAL)
                 && IntStream.of(Field.where(fields, field -> field.type() == Field.Type.DATE))
                         .mapToObj(rows::numbers)
                         .anyMatch(days -> !Double.isNaN(days[row])

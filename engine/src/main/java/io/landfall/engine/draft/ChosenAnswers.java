@@ -15,6 +15,7 @@ public final class ChosenAnswers implements Questions {
     private final Map<String, String> names;
     private final Map<String, String> matches;
     private final List<ProposedContract.Question> earlier;
+    private final List<ProposedContract.Question> shown;
     private final List<ProposedContract.Question> asked = new ArrayList<>();
 
     /**
@@ -39,6 +40,7 @@ public final class ChosenAnswers implements Questions {
             List<ProposedContract.Question> earlier) {
         this.matches = Map.copyOf(matches);
         this.earlier = new ArrayList<>(earlier);
+        this.shown = new ArrayList<>(earlier);
         this.chosen = new ArrayList<>(chosen);
         this.names = Map.copyOf(names);
     }
@@ -56,10 +58,30 @@ public final class ChosenAnswers implements Questions {
                         earlier.remove(same);
                     });
         }
-        int wanted = asked.size() < chosen.size() ? chosen.get(asked.size()) : preselected;
+        int wanted = asked.size() < chosen.size() ? placeToday(question, chosen.get(asked.size())) : preselected;
         int answer = wanted < answers.size() ? wanted : preselected;
         asked.add(new ProposedContract.Question(question.text(), answers, answer));
         return asked.size() <= chosen.size() ? Optional.of(question.choices().get(answer)) : Optional.empty();
+    }
+
+    /** Takes the questions as the person saw them who chose the places. An earlier release may have had another order of answers. */
+    public ChosenAnswers shownAs(List<ProposedContract.Question> questions) {
+        shown.addAll(questions);
+        return this;
+    }
+
+    private int placeToday(Question question, int place) {
+        List<String> labels = question.choices().stream()
+                .map(choice -> choice.label().english())
+                .toList();
+        return shown.stream()
+                .filter(each -> each.text().equals(question.text().english())
+                        && place >= 0
+                        && place < each.answers().size())
+                .map(each -> labels.indexOf(each.answers().get(place)))
+                .filter(today -> today >= 0)
+                .findFirst()
+                .orElse(place);
     }
 
     @Override

@@ -67,12 +67,15 @@ final class AuditedSearch {
                             || fault.lines().stream().allMatch(skipped::contains));
         }
 
+        /** Where the search has failed a check itself, the audit would only say the same again. */
         Inspection inspection() {
-            return audit.map(findings -> found.audited(
-                            Check.combined(Stream.concat(layout().checks().stream(), findings.checks().stream())
-                                    .toList()),
-                            Optional.of(findings.statement())))
-                    .orElse(found);
+            List<Check> own = layout().checks();
+            Stream<Check> audited = audit.stream()
+                    .flatMap(findings -> findings.checks().stream())
+                    .filter(check -> check.kind() != Check.Kind.NO_SUMS_AMONG_ROWS
+                            || own.stream().noneMatch(other -> other.kind() == check.kind()));
+            return found.audited(
+                    Check.combined(Stream.concat(own.stream(), audited).toList()), audit.map(Findings::statement));
         }
     }
 

@@ -96,7 +96,9 @@ public final class InspectContent {
         try {
             return inspect(original, Decisions.Asker.WAIT);
         } catch (UnreadableFileException e) {
-            throw e.question().isPresent()
+            throw e.question()
+                            .filter(question -> !JudgedAnswers.judges(question, original))
+                            .isPresent()
                     ? new UnreadableFileException(Previews.added(e.question().get(), contract, original, answers))
                     : e;
         }
@@ -104,6 +106,13 @@ public final class InspectContent {
 
     /** The same, with another way to handle questions. */
     public Inspection inspect(Original original, Decisions.Asker asker) throws IOException {
+        InspectContent trial = new InspectContent(contract, Long.MAX_VALUE, answers, surroundings);
+        return unjudged(
+                original, new JudgedAnswers(contract, original, assumed -> trial.unjudged(original, assumed), asker));
+    }
+
+    /** Passes each question to the asker as the search raises it. */
+    Inspection unjudged(Original original, Decisions.Asker asker) throws IOException {
         // These would reject each line of any content, and refuse none.
         boolean takesAnything = contract.format() == FileFormat.JSON_LINES
                 || (contract.format() == FileFormat.CSV

@@ -11,12 +11,12 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.sender.Senders;
 import io.landfall.engine.check.AuditedColumns;
-import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.BatchPool;
 import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.preprocessing.Preprocessing;
 import io.landfall.engine.question.LostRows;
 import io.landfall.engine.storage.schema.SampleRows;
 import io.landfall.engine.validation.Validation;
@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Gives each answer to a question the first rows that it would store, and applies {@link LostRows}. */
@@ -43,9 +44,6 @@ final class Previews {
 
     private static final FileRef ANY_FILE = new FileRef(Layout.NO_DATASET, "0".repeat(16), 1, "");
 
-    /** The first rows of a file, and the number of all. */
-    private record Preview(List<List<String>> first, long count) {}
-
     private Previews() {}
 
     static Question added(Question question, DatasetContract contract, Original original, Map<String, String> answers)
@@ -53,7 +51,6 @@ final class Previews {
         if (original.length() > ScanInPassing.LARGE_BYTES) {
             return question; // each preview would read the whole file
         }
-        List<Column> columns = contract.columns();
         Object asked = question.text().values().getOrDefault("column", "");
         List<String> renamed = question.choices().stream()
                 .filter(any -> ColumnChoices.areAskedBy(question))
@@ -61,57 +58,53 @@ final class Previews {
                 .flatMap(choices -> choices.renames().stream())
                 .map(ColumnChoices.Header::column)
                 .toList();
-        List<Integer> shown = IntStream.range(0, columns.size())
-                .filter(index -> columns.get(index).fromName().isEmpty())
-                .boxed()
-                .sorted(Comparator.comparing(
-                        index -> !columns.get(index).source().equals(asked)
-                                && !renamed.contains(columns.get(index).name())))
-                .limit(MAX_COLUMNS)
-                .sorted()
-                .toList();
+        Predicate<Column> isAsked = column -> column.source().equals(asked) || renamed.contains(column.name());
         List<Choice> choices = new ArrayList<>();
         List<Long> counts = new ArrayList<>();
         for (Choice choice : question.choices()) {
             Map<String, String> assumed = new HashMap<>(answers);
             assumed.put(question.id(), choice.value());
-            Preview preview = preview(contract, original, assumed, LostRows.alike(question, choice));
-            counts.add(preview.count());
-            List<List<String>> rows = preview.first().stream()
-                    .limit(ROWS)
-                    .map(row -> shown.stream().map(row::get).toList())
-                    .toList();
-            choices.add(
-                    rows.isEmpty()
-                            ? choice
-                            : new Choice(
-                                    choice.value(),
-                                    choice.label(),
-                                    shown.stream()
-                                            .map(index -> columns.get(index).source())
-                                            .toList(),
-                                    rows));
+            try {
+                Inspection found = new InspectContent(contract, Long.MAX_VALUE, assumed)
+                        .unjudged(original, LostRows.alike(question, choice));
+                choices.add(withFirstRows(choice, contract, original, found, isAsked));
+                counts.add(found.ranges().stream().mapToLong(RecordRange::rows).sum());
+            } catch (UnreadableFileException e) {
+                choices.add(choice); // this answer stores nothing
+                counts.add(0L);
+            }
         }
         return LostRows.weighed(question.withChoices(choices), counts);
     }
 
-    private static Preview preview(
-            DatasetContract contract, Original original, Map<String, String> answers, Decisions.Asker further)
+    /** An answer with the first rows that it stores. The columns that are asked about are among those shown. */
+    static Choice withFirstRows(
+            Choice choice, DatasetContract contract, Original original, Inspection found, Predicate<Column> isAsked)
             throws IOException {
+        List<Column> columns = contract.columns();
+        List<Integer> shown = IntStream.range(0, columns.size())
+                .filter(index -> columns.get(index).fromName().isEmpty())
+                .boxed()
+                .sorted(Comparator.comparing(index -> !isAsked.test(columns.get(index))))
+                .limit(MAX_COLUMNS)
+                .sorted()
+                .toList();
         SampleRows sample = new SampleRows(contract);
-        try {
-            Inspection found = new InspectContent(contract, Long.MAX_VALUE, answers).inspect(original, further);
-            LandedFile file = anonymous(original, found);
-            LocalRows.readWhile(file, ofContentAlone(contract), original, new BatchPool(), batch -> {
-                sample.add(new Validation().validate(batch));
-                return false;
-            });
-            return new Preview(
-                    sample.result().rows(),
-                    found.ranges().stream().mapToLong(RecordRange::rows).sum());
-        } catch (UnreadableFileException e) {
-            return new Preview(List.of(), 0); // this answer stores nothing
-        }
+        LocalRows.readWhile(anonymous(original, found), ofContentAlone(contract), original, new BatchPool(), batch -> {
+            sample.add(Validation.withoutAudit().validate(batch));
+            return false;
+        });
+        List<List<String>> rows = sample.result().rows().stream()
+                .limit(ROWS)
+                .map(row -> shown.stream().map(row::get).toList())
+                .toList();
+        return rows.isEmpty()
+                ? choice
+                : new Choice(
+                        choice.value(),
+                        choice.label(),
+                        shown.stream().map(index -> columns.get(index).source()).toList(),
+                        rows);
     }
 
     /** The statement of the rows that an inspection gives. */
@@ -123,8 +116,8 @@ final class Previews {
                 ofContentAlone(contract),
                 original,
                 Corrections.NONE,
-                batch -> validation
-                        .validate(batch)
+                batch -> new Preprocessing()
+                        .apply(validation.validate(batch))
                         .findings()
                         .audited()
                         .ifPresent(rows -> items.addAll(rows.statement().items())));

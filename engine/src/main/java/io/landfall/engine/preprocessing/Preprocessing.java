@@ -16,14 +16,21 @@ public final class Preprocessing {
 
     /** The result is valid until the next call. */
     public TypedBatch apply(TypedBatch batch) {
-        AuditBatch.around(batch, () -> runSteps(batch));
+        DatasetContract contract = batch.context().contract();
+        List<SignedAmount> signs = SignedAmount.of(contract);
+        if (!signs.isEmpty()) {
+            signs.forEach(amount -> amount.apply(batch));
+            AuditBatch.recount(batch, false);
+        }
+        if (!contract.preprocess().isEmpty()) {
+            runSteps(batch, contract);
+            AuditBatch.recount(batch, true);
+        }
         return batch;
     }
 
-    private static void runSteps(TypedBatch batch) {
-        DatasetContract contract = batch.context().contract();
+    private static void runSteps(TypedBatch batch, DatasetContract contract) {
         List<String> names = contract.columns().stream().map(Column::name).toList();
-        SignedAmount.of(contract).forEach(amount -> amount.apply(batch));
         for (PreprocessStep step : contract.preprocess()) {
             ColumnVector column = batch.column(names.indexOf(step.column()));
             if (step instanceof PreprocessStep.SkipRows skip) {

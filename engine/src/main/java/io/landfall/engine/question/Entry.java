@@ -42,12 +42,11 @@ final class Entry {
         return refusal(false).question();
     }
 
-    /** Completes a question about something that is left out or kept. */
+    /** Completes a question about something that is left out or kept. The answers have one order, whichever is recommended. */
     Question leaveOutOrKeep(Message leaveOut, Message keep, Advice advice) {
-        Question question = choice(Decisions.LEAVE_OUT, leaveOut)
-                .choice(Decisions.KEEP, keep, advice == Advice.KEEP)
-                .orRefuse();
-        return advice == Advice.NONE ? question.withoutRecommendation() : question;
+        return advice.given(choice(Decisions.LEAVE_OUT, leaveOut)
+                .choice(Decisions.KEEP, keep)
+                .orRefuse());
     }
 
     /** Completes a question about a file that has only one reading, which may be wrong. */

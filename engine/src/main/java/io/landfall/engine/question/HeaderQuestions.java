@@ -29,9 +29,9 @@ public final class HeaderQuestions {
         Message text = Message.of("draft.header").with("line", Decisions.shown(String.join(", ", cells)));
         Question question = Entry.of(Kind.HEADER, "", String.valueOf(width), text)
                 .choice(NAMES, Message.of("draft.header.yes"))
-                .choice("row", Message.of("draft.header.no"), advice == Advice.KEEP)
+                .choice("row", Message.of("draft.header.no"))
                 .question();
-        return advice == Advice.NONE ? question.withoutRecommendation() : question;
+        return advice.given(question);
     }
 
     /** Whether the fields of a file without a header are these columns. */

@@ -17,11 +17,11 @@ import io.landfall.engine.parsing.SliceBatch;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Adds up the amounts of a batch for its file's statement, and audits its rows unless landing has audited them all. */
 public final class AuditBatch {
@@ -82,31 +82,30 @@ public final class AuditBatch {
                 tally, statement, Audit.checksOfRows(columns, rows.size() * (long) perLine < context.rowsOfFile()));
     }
 
-    /** Runs the steps of a contract on a batch, and moves what they drop or change from the counted amounts to the changed ones. */
-    public static void around(TypedBatch typed, Runnable steps) {
-        RangeContext context = typed.context();
-        if (typed.findings().audited().isEmpty()
-                || context.contract().preprocess().isEmpty()) {
-            steps.run();
-            return;
-        }
-        List<Integer> amounts =
-                AuditedColumns.amounts(context.contract(), context.file().layout());
-        int rowsBefore = typed.selected();
-        List<BigDecimal> before = sums(typed, amounts);
-        steps.run();
-        List<BigDecimal> after = sums(typed, amounts);
-        List<BigDecimal> change = IntStream.range(0, amounts.size())
-                .mapToObj(at -> before.get(at).subtract(after.get(at)))
-                .toList();
-        typed.restate(statement -> new Statement(
-                statement.columns(),
-                Stream.concat(
-                                statement.items().stream().filter(item -> item.kind() != Kind.COUNTED),
-                                Stream.of(
-                                        new Item(Kind.COUNTED, typed.selected(), after),
-                                        new Item(Kind.CHANGED, rowsBefore - typed.selected(), change)))
-                        .toList()));
+    /**
+     * Counts the rows of a batch again, after they were preprocessed.
+     *
+     * @param isChange whether the difference is a change of what the file has. A sign that another column gives is none
+     */
+    public static void recount(TypedBatch typed, boolean isChange) {
+        List<Integer> amounts = AuditedColumns.amounts(
+                typed.context().contract(), typed.context().file().layout());
+        typed.restate(statement -> {
+            Item before = statement.item(Kind.COUNTED).orElse(new Item(Kind.COUNTED, 0, List.of()));
+            Item after = new Item(Kind.COUNTED, typed.selected(), sums(typed, amounts));
+            List<Item> items = new ArrayList<>(statement.items());
+            items.remove(before);
+            items.add(after);
+            if (isChange) {
+                items.add(new Item(
+                        Kind.CHANGED,
+                        before.lines() - after.lines(),
+                        IntStream.range(0, amounts.size())
+                                .mapToObj(at -> before.amount(at).subtract(after.amount(at)))
+                                .toList()));
+            }
+            return new Statement(statement.columns(), items);
+        });
     }
 
     private static List<BigDecimal> sums(TypedBatch typed, List<Integer> columns) {

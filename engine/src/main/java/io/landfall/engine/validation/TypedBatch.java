@@ -64,9 +64,11 @@ public final class TypedBatch {
         findings = findings.plus(seen);
     }
 
+    /** Changes the statement of these rows, if they are audited. */
     void restate(UnaryOperator<Statement> change) {
-        AuditedRows rows = findings.audited().orElseThrow();
-        findings = findings.with(new AuditedRows(rows.tally(), change.apply(rows.statement()), rows.checks()));
+        findings.audited()
+                .ifPresent(rows -> findings =
+                        findings.with(new AuditedRows(rows.tally(), change.apply(rows.statement()), rows.checks())));
     }
 
     /** The keys of the split, if it ends here and its file has further splits. The caller closes them. */

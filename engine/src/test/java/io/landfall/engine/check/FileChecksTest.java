@@ -110,11 +110,11 @@ class FileChecksTest {
     }
 
     @Test
-    void recordsAreNotSearchedForSums() throws IOException {
+    void recordsAreAuditedWhileTheyAreProcessed() throws IOException {
         Reading reading =
                 Reading.of(ASK, "[{\"Day\": \"2025-03-01\", \"Shop\": \"North\", \"Pieces\": 3, \"Amount\": 10.5}]");
 
-        assertThat(states(reading)).startsWith(NOT_APPLICABLE, NOT_CHECKED);
+        assertThat(states(reading)).containsExactly(NOT_APPLICABLE, HOLDS, HOLDS);
     }
 
     @Test

@@ -50,7 +50,7 @@ class SampledTextTest {
                 .isEqualTo("UTF-8, semicolons, header in line 2, total in line 36003");
         assertThat(reading.trial().checks().checks())
                 .extracting(Check::state)
-                .containsExactly(Check.State.HOLDS, Check.State.NOT_CHECKED, Check.State.NOT_CHECKED);
+                .containsExactly(Check.State.HOLDS, Check.State.HOLDS, Check.State.HOLDS);
         assertThat(read(Sales.ASK, text.replaceFirst("2025-03-02", "2025-03-32"))
                         .trial()
                         .checks()

@@ -191,6 +191,6 @@ class IrregularLinesTest {
         DatasetContract contract =
                 Reading.draft(Reading.file("a.xlsx", yearbook("2. Births"))).contract();
 
-        assertThat(Reading.answered(contract, yearbook(title), 0).rows()).hasSize(rows);
+        assertThat(Reading.recommended(contract, yearbook(title)).rows()).hasSize(rows);
     }
 }

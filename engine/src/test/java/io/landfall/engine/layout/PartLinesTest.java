@@ -20,8 +20,8 @@ class PartLinesTest {
     void recommendsKeepingAverages(String parts) throws IOException {
         String text = "name,price,amount\nsalt,3,51\ntea,9,918\n" + parts + "\nfig,4,44\n";
 
-        assertThat(Reading.answered(GOODS, text, 0).rows()).hasSize(5);
-        assertThat(Reading.answered(GOODS, text, 1).rows()).hasSize(3);
+        assertThat(Reading.recommended(GOODS, text).rows()).hasSize(5);
+        assertThat(Reading.answered(GOODS, text, 0).rows()).hasSize(3);
     }
 
     @ParameterizedTest

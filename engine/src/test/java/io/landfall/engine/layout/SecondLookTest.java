@@ -196,7 +196,7 @@ class SecondLookTest {
                 .collect(Collectors.joining("", "{name: name, logicalType: string}", ""));
         DatasetContract contract = Reading.contract(columns, "reading: ask", "series: additions");
 
-        assertThat(Reading.answered(contract, text + last + "\nfig,20,24,21,27,22,29\n", 0)
+        assertThat(Reading.recommended(contract, text + last + "\nfig,20,24,21,27,22,29\n")
                         .rows())
                 .hasSize(last > 55 ? 4 : 3);
     }

@@ -60,7 +60,7 @@ class TotalsTest {
                 .collect(Collectors.joining("", "name,pieces,amount\n", "Sum,3,4.5\nTia,7,8.5\n"));
         DatasetContract older = Reading.contract(SecondLookTest.COLUMNS, "reading: ask");
 
-        assertThat(Reading.answered(SecondLookTest.SERIES, text, 0).rows()).hasSize(32);
+        assertThat(Reading.recommended(SecondLookTest.SERIES, text).rows()).hasSize(32);
         assertThat(Reading.answered(older, text, 1).rows()).hasSize(32);
     }
 

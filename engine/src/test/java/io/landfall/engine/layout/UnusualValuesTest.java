@@ -162,7 +162,7 @@ class UnusualValuesTest {
         Question question = Reading.question(draft(text), text);
 
         assertThat(question.subject()).isEqualTo(subject);
-        assertThat(question.choices().get(0).value()).isEqualTo(recommended);
+        assertThat(question.likeliest().value()).isEqualTo(recommended);
     }
 
     @Test

@@ -98,7 +98,7 @@ class WholeReadingsTest {
 
         assertThat(Reading.question(SERIES, text).text().english()).contains("7 (north), 8 (south)");
         assertThat(Reading.recommended(SERIES, text).notes()).anyMatch(note -> note.contains("count it 2 times"));
-        assertThat(names(Reading.answered(SERIES, text, 1))).isEqualTo("plum pear fig lime");
+        assertThat(names(Reading.answered(SERIES, text, 0))).isEqualTo("plum pear fig lime");
     }
 
     @Test
@@ -192,7 +192,8 @@ class WholeReadingsTest {
         String text =
                 HEADER + "tea,12,410.25\nrum,31,977.13\nSubtotal,43,1387.38\n" + ITEMS + "Grand total,42,493.36\n";
 
-        assertThat(Reading.of(SERIES, text).notes()).anyMatch(note -> note.contains("the sum of only 4 of the rows"));
+        assertThat(Reading.of(SERIES, text).notes())
+                .anyMatch(note -> note.contains("the sum of only 4 of the stored rows"));
     }
 
     @Test

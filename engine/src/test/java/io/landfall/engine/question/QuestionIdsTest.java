@@ -68,7 +68,7 @@ class QuestionIdsTest {
                 "second-table:pages@1f *leave-out keep refuse");
         has(
                 LineQuestions.secondTable(9, List.of("Bin"), List.of("bin", "kg"), Advice.KEEP),
-                "second-table@7e415355f916 *keep leave-out refuse");
+                "second-table@7e415355f916 leave-out *keep refuse");
         has(LineQuestions.total(9, "All", "Kg", "70", "60", Advice.NONE), "total:9@29a3176059ff leave-out keep refuse");
         has(
                 LineQuestions.wrongSums(4, List.of("Oak[7.0]"), ANY, Advice.LEAVE_OUT),
@@ -107,7 +107,7 @@ class QuestionIdsTest {
 
     @Test
     void questionsAboutHeadersKeepTheirIdsAndAnswers() {
-        has(HeaderQuestions.header(3, List.of("a"), Advice.KEEP), "header@3 *row names");
+        has(HeaderQuestions.header(3, List.of("a"), Advice.KEEP), "header@3 names *row");
         has(HeaderQuestions.noHeader("1f", List.of()), "header:absent@1f *in-order refuse");
         has(HeaderQuestions.unnamedField("1f", 3), "unnamed-field@1f *first last refuse");
         has(HeaderQuestions.unnamedFields("1f", 3, 6), "unnamed-field@1f *last refuse");

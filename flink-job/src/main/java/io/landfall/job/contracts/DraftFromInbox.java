@@ -146,12 +146,13 @@ public final class DraftFromInbox {
         Map<String, String> matches =
                 before.flatMap(ProposedContract::survey).map(Survey::matches).orElse(Map.of());
         ChosenAnswers questions = new ChosenAnswers(
-                answers,
-                names,
-                matches,
-                before.filter(any -> answers.isEmpty())
-                        .map(earlier -> earlier.questions().subList(0, earlier.answered()))
-                        .orElse(List.of()));
+                        answers,
+                        names,
+                        matches,
+                        before.filter(any -> answers.isEmpty())
+                                .map(earlier -> earlier.questions().subList(0, earlier.answered()))
+                                .orElse(List.of()))
+                .shownAs(before.map(ProposedContract::questions).orElse(List.of()));
         ContractDraft plain = kind.draft(dataset, read.title(kind), questions);
         boolean isAllowed = NewProperties.areAllowed(hdfs);
         boolean staysInFolder = isAllowed && Folder.isName(read.files().folder());

@@ -34,11 +34,11 @@ enum Damage {
     record Damaged(Table table, List<List<Row>> unread, Set<Long> lines) {}
 
     /**
-     * Damages a table, and audits it. Empty if it has nothing that this damage needs.
+     * Damages a table, audits it, and returns the lines that should have been named and are not. Empty if it has nothing that this damage needs.
      *
      * @param sums the lines that are known to be sums of several rows
      */
-    Optional<Boolean> isNamed(Table table, Set<Long> sums, Random random) throws IOException {
+    Optional<Set<Long>> unnamed(Table table, Set<Long> sums, Random random) throws IOException {
         Optional<Damaged> damaged = switch (this) {
             case DROP_ROWS -> dropRows(table, random);
             case KEEP_A_SUM ->
@@ -57,8 +57,11 @@ enum Damage {
                 .flatMap(List::stream)
                 .collect(Collectors.toSet());
         Set<Long> lines = damaged.get().lines;
-        return Optional.of(
-                this == DROP_ROWS ? named.containsAll(lines) : lines.stream().anyMatch(named::contains));
+        boolean isNamed = this != DROP_ROWS && lines.stream().anyMatch(named::contains);
+        return Optional.of(lines.stream()
+                .filter(line -> !isNamed && !named.contains(line))
+                .limit(3)
+                .collect(Collectors.toSet()));
     }
 
     private static <T> Optional<T> pick(Stream<T> candidates, Random random) {

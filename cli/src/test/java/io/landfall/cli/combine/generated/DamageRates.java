@@ -51,11 +51,11 @@ final class DamageRates {
                     time < (damage == Damage.DROP_ROWS ? times : 1)
                             && !table.rows().isEmpty();
                     time++) {
-                Optional<Boolean> isNamed = damage.isNamed(table, knownSums, random);
-                isNamed.ifPresent(any -> tried.merge(damage, 1, Integer::sum));
-                if (!isNamed.orElse(true)) {
+                Optional<Set<Long>> unnamed = damage.unnamed(table, knownSums, random);
+                unnamed.ifPresent(any -> tried.merge(damage, 1, Integer::sum));
+                if (!unnamed.orElse(Set.of()).isEmpty()) {
                     missed.merge(damage, 1, Integer::sum);
-                    failures.add(name + " " + damage + " is not named");
+                    failures.add(name + " " + damage + " is not named: " + unnamed.orElseThrow());
                 }
             }
         }

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -83,6 +84,11 @@ public record CheckList(List<Check> checks) {
     }
 
     private static Message failure(Check check) {
+        if (check.state() == State.NOT_CHECKED) {
+            return Message.of("audit.not-checked")
+                    .with("claim", claim(check.kind()))
+                    .with("detail", check.detail());
+        }
         if (isOfAudit(check.detail())) {
             return check.detail();
         }
@@ -107,13 +113,24 @@ public record CheckList(List<Check> checks) {
                                 && parts.stream().anyMatch(part -> part instanceof Message text && isOfAudit(text)));
     }
 
-    /** The failures as notes that make the file amber, without those that its other notes or its question state. */
+    /** The failures, and the checks that could not run, as notes that make the file amber, without those that its other notes or its question state. */
     public List<Message> reasons() {
-        return in(State.FAILS).stream()
+        return checks.stream()
+                .filter(check -> check.state() == State.FAILS || wasPrevented(check))
                 .filter(check -> !STATED_ELSEWHERE.contains(check.kind()))
                 .filter(check -> !check.detail().code().startsWith("unusual."))
                 .map(check -> Message.of("unusual.check").with("failure", failure(check)))
                 .toList();
+    }
+
+    /** Whether a check of the file's own figures applies and did not run. If a person or the contract has changed rows, that is known. */
+    private static boolean wasPrevented(Check check) {
+        return check.state() == State.NOT_CHECKED
+                && (OF_EVERY_FILE.contains(check.kind())
+                        || check.detail().code().equals("arithmetic.incomplete"))
+                && !check.detail().isEmpty()
+                && !Set.of("check.own-total.changed", "check.sample")
+                        .contains(check.detail().code());
     }
 
     /** Whether a note is one of the {@link #reasons()}. */

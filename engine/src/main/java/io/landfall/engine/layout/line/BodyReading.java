@@ -1,6 +1,7 @@
 package io.landfall.engine.layout.line;
 
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.LeftOut.Kind;
 import io.landfall.contract.reading.Total;
 import io.landfall.engine.layout.decision.Decisions;
@@ -86,6 +87,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
                         && !given.contains(line)
                         && !decisions.used().isEmpty(),
                 decided);
+        checkAssumedRows(body, given, decisions);
         noteKeptTotal(body, decisions);
         Optional<Total> total = sampled ? stated.ofSample() : stated.total();
         count(body, marked.leftOut(), total);
@@ -109,6 +111,20 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
             if (line.role == Role.SUM) {
                 LineDecisions.add(decided.sums(), line.number);
             }
+        }
+    }
+
+    /** A contract that does not ask stores sums that look like rows. The audit sees no outline, and might not find them. */
+    private static void checkAssumedRows(Body body, Set<Line> given, Decisions decisions) throws IOException {
+        List<Line> sums = body.where(
+                line -> line.isRow() && line.isFixed && line.isProven && line.margin > 0 && !given.contains(line));
+        if (!sums.isEmpty()
+                && !decisions.policy().asksAboutContent()
+                && decisions.used().isEmpty()) {
+            decisions.check(new Check(
+                    Check.Kind.NO_SUMS_AMONG_ROWS,
+                    Check.State.FAILS,
+                    Message.of("check.lines").with("count", sums.size()).with("lines", body.named(sums))));
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Compares the stored values of one field with their cells, row by row, and finds those that are invented. */
-final class StoredValues {
+final class InventedValues {
 
     private final int field;
     private final Field column;
@@ -35,9 +35,15 @@ final class StoredValues {
     private int heads;
     private int headsOfBlanks;
     private int repeats;
+    private int unfilled;
+    private boolean hasWrittenDates;
+
+    /** The lines of date cells whose day and month are swapped. */
+    private final List<Long> swapped = new ArrayList<>();
+
     private boolean isFilledOtherwise;
 
-    StoredValues(int field, Field column) {
+    InventedValues(int field, Field column) {
         this.field = field;
         this.column = column;
     }
@@ -70,6 +76,7 @@ final class StoredValues {
             isFilledOtherwise |= values.isPresent()
                     && !above.filter(head -> areEqual(head, values.get())).isPresent();
         }
+        unfilled += !isStored && written.isPresent() ? 1 : 0;
         isAfterWritten = false;
     }
 
@@ -135,11 +142,12 @@ final class StoredValues {
         if (fitting.size() == 1) {
             orders.computeIfAbsent(fitting.get(0), any -> new ArrayList<>()).add(row.line());
         }
-        return !fitting.isEmpty() || (row.type(field).isTime() && isSwapOfHalfConverted(date.get(), day));
+        hasWrittenDates |= row.type(field).isWritten();
+        return !fitting.isEmpty()
+                || (row.type(field).isTime() && isSwapped(date.get(), day) && swapped.add(row.line()));
     }
 
-    /** A spreadsheet may have read the days up to 12 in the wrong order. {@link SwappedDates} judges the result. */
-    private static boolean isSwapOfHalfConverted(WrittenDate cell, LocalDate stored) {
+    private static boolean isSwapped(WrittenDate cell, LocalDate stored) {
         return cell.day(DateOrder.YMD)
                 .filter(day ->
                         day.getDayOfMonth() == stored.getMonthValue() && day.getMonthValue() == stored.getDayOfMonth())
@@ -157,6 +165,8 @@ final class StoredValues {
     List<Finding> findings(boolean mayFill) {
         List<Finding> findings = new ArrayList<>();
         List<Long> wrong = new ArrayList<>(changed);
+        // A spreadsheet that read the days up to 12 in the wrong order has left the other dates as texts.
+        wrong.addAll(hasWrittenDates ? List.of() : swapped);
         if (orders.size() > 1) {
             wrong.addAll(Collections.min(orders.values(), Comparator.comparingInt(List::size)));
         }
@@ -187,7 +197,11 @@ final class StoredValues {
      * their own row, they identify it; but a date may well have one row.
      */
     private boolean isWrittenOnce() {
-        boolean headsGroups = 3 * headsOfBlanks > heads || (column.type() == Field.Type.DATE && repeats == 0);
-        return !isFilledOtherwise && 5 * repeats <= heads && headsGroups && column.amount() < 0;
+        boolean headsGroups = 3 * headsOfBlanks > heads || column.type() == Field.Type.DATE;
+        return !isFilledOtherwise
+                && 4 * repeats <= heads
+                && unfilled <= filled.size()
+                && headsGroups
+                && column.amount() < 0;
     }
 }

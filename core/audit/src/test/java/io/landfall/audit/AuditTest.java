@@ -1,0 +1,180 @@
+package io.landfall.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.landfall.audit.AuditedTable.Decided;
+import io.landfall.contract.reading.Statement;
+import io.landfall.contract.reading.Statement.Kind;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The sums in these tables are worked out by hand. */
+class AuditTest {
+
+    /** 74 pieces for 1,740.62, in lines 2 to 6. */
+    private static final String GOODS = """
+            Name|Pieces#|Amount#
+            green|12|410.25
+            black|31|977.13
+            plum|7|88.41
+            pear|19|203.77
+            fig|5|61.06
+            """;
+
+    private static List<String> faults(String table) throws IOException {
+        return new TypedTable(table)
+                .audit(Decided.NOTHING).faults().stream()
+                        .map(fault -> fault.kind() + " " + fault.lines())
+                        .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-Total|74|1740.62",
+                "-|74|1740.62",
+                "-Total||1741",
+                "-Total||1740.62\n-VAT||348.12\n-To pay||2088.74",
+                "-Mean|14.8|348.12\n-Maximum|31|977.13",
+                "-\n-Prepared by the office",
+                "-Total|74|1740.62\n-\n-Region|Share|Rank\n-North|61|1\n-South|39|2"
+            })
+    void findsNothingInDerivedLinesRemarksAndOtherTables(String below) throws IOException {
+        assertThat(faults(GOODS + below)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-lime|3|17.80", "-lime|5|61.06", "-lime|>20|", "-lime|5 h|", "-lime"})
+    void namesARowThatIsLeftOut(String line) throws IOException {
+        assertThat(faults(GOODS + line)).containsExactly("LOST_ROWS [7]");
+    }
+
+    @Test
+    void aWordAndTheSumOfOneRowProveNothing() throws IOException {
+        assertThat(faults("""
+                Office|Payee|Amount#
+                Roads Total|Ashby|120.50
+                Parks|Birkett|733.19
+                -Roads Total|Colley|733.19
+                Parks|Dunne|48.00
+                """)).containsExactly("LOST [4]");
+    }
+
+    @Test
+    void provesTheSumOfOneRowBesideLikeSums() throws IOException {
+        assertThat(faults("""
+                Name|Amount#
+                green|410.25
+                black|977.13
+                -|1387.38
+                plum|88.41
+                -|88.41
+                """)).isEmpty();
+    }
+
+    @Test
+    void comparesTheTotalWithTheRowsThatAreStored() throws IOException {
+        Findings found = new TypedTable(GOODS.replace("plum", "-plum") + "-Total|74|1740.62").audit(Decided.NOTHING);
+
+        assertThat(found.of(Finding.Kind.OWN_TOTAL))
+                .singleElement()
+                .extracting(fault -> fault.text().english())
+                .asString()
+                .contains("1,740.62", "1,652.21");
+        Statement.Item lost = found.statement().item(Kind.UNPROVEN).orElseThrow();
+        assertThat(lost.amounts()).containsExactly(new BigDecimal("7"), new BigDecimal("88.41"));
+        assertThat(lost.places()).containsExactly(new Statement.Place(0, "", "4"));
+        assertThat(lost.excerpts()).containsExactly(new Statement.Excerpt("", 4, List.of("plum", "7", "88.41")));
+    }
+
+    @Test
+    void aPersonExplainsALineAndTheStatementKeepsIt() throws IOException {
+        Findings found = new TypedTable(GOODS + "-Target|80|2000")
+                .audit(new Decided(line -> false, line -> line == 7, line -> false, false, false));
+
+        assertThat(found.faults()).isEmpty();
+        assertThat(found.statement().item(Kind.ANSWERED).orElseThrow().amount(1))
+                .isEqualByComparingTo("2000");
+        assertThat(found.statement().unconfirmed().item(Kind.UNPROVEN)).isPresent();
+    }
+
+    @Test
+    void namesStoredSumsAndHeaders() throws IOException {
+        assertThat(faults(GOODS + "all goods|74|1740.62")).containsExactly("TWICE [7]");
+        assertThat(faults(GOODS.replace("plum", "tea|43|1387.38\nplum") + "fruit|31|353.24"))
+                .containsExactly("TWICE [4, 8]");
+        assertThat(faults(GOODS + "Name||")).containsExactly("FOREIGN [7]");
+    }
+
+    @Test
+    void twoPaymentsMayAddUpToAThird() throws IOException {
+        assertThat(faults("Name|Amount#\na|17.35\nb|410.25\nc|977.13\nd|1387.38\ne|61.06"))
+                .isEmpty();
+    }
+
+    @Test
+    void namesAnIdentifierThatIsFilledFromAboveButNoGroup() throws IOException {
+        assertThat(faults("Code|Amount#\nA1|17.35\nB7|41.25\n>B7|97.13\nC4|13.38\nD9|6.06"))
+                .containsExactly("INVENTED [4]");
+        assertThat(faults("Shop|Amount#\nNorth|17.35\n>North|41.25\n>North|97.13\nSouth|13.38\n>South|6.06"))
+                .isEmpty();
+    }
+
+    @Test
+    void namesAValueThatIsNotInItsCell() throws IOException {
+        assertThat(faults(GOODS.replace("88.41", "88.41>8841"))).containsExactly("INVENTED [4]");
+    }
+
+    @Test
+    void namesDatesThatStrayOnlyUpToTheTwelfth() throws IOException {
+        String month =
+                "Day|Amount#\n2025-01-03|17.35\n2025-05-03|41.25\n2025-11-03|97.13\n2025-03-14|13.38\n2025-03-28|6.06";
+
+        assertThat(faults(month)).containsExactly("DATES [2, 3, 4]");
+        assertThat(faults(month.replace("05-03", "04-02"))).isEmpty();
+    }
+
+    @Test
+    void namesAColumnOfFiguresWithoutAHeader() throws IOException {
+        assertThat(faults("Name|Amount#|\na|17.35|4\nb|41.25|9\nc|97.13|6")).containsExactly("LOST []");
+    }
+
+    @Test
+    void namesLinesThatAQuoteHidesButNoLineOfARemark() {
+        assertThat(hidden("\"lime,3,17.80\nkiwi,4,22.15\ndate\",6,39.90")).containsExactly(7L, 8L);
+        assertThat(hidden("\"lime, 2nd class\nbox 4, shelf 2\",6,39.90")).isEmpty();
+    }
+
+    /** The hidden lines if the last row has these characters. */
+    private static List<Long> hidden(String last) {
+        TypedTable table = new TypedTable(GOODS) {
+            @Override
+            public String record(int row) {
+                return last;
+            }
+        };
+        return RowTally.of(table, new AuditedTable.Columns(table.columns().fields(), ',', true), 0, 5, line -> false)
+                .findings()
+                .stream()
+                .flatMap(fault -> fault.lines().stream())
+                .toList();
+    }
+
+    @Test
+    void findsTheTotalOfSeveralBatchesInTheLastRow() {
+        TypedTable first = new TypedTable(GOODS);
+        TypedTable last = new TypedTable("Name|Pieces#|Amount#\nlime|3|17.80\nall|77|1758.42");
+
+        RowTally both = RowTally.of(first, first.columns(), 0, 7, line -> false)
+                .plus(RowTally.of(last, last.columns(), 5, 7, line -> false));
+
+        assertThat(both.findings())
+                .extracting(Finding::kind, Finding::lines)
+                .containsExactly(tuple(Finding.Kind.TWICE, List.of(3L)));
+    }
+}
