@@ -82,7 +82,10 @@ class CombineChecksTest {
 
         JsonNode result = new ObjectMapper().readTree(combine("in", "--out", "all.csv", "--yes", "--json"));
 
-        assertThat(result.get("warnings")).singleElement().asString().contains("do not add up");
+        assertThat(result.get("warnings"))
+                .satisfiesExactly(
+                        lines -> assertThat(lines.asText()).contains("--yes left out 1 line with 99.00"),
+                        total -> assertThat(total.asText()).contains("do not add up"));
     }
 
     private void writeTargets() throws IOException {
