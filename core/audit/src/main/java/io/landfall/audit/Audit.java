@@ -101,7 +101,14 @@ public final class Audit {
      */
     public void addUnread(int entry, String sheet, Grid cells, Kind decided) throws IOException {
         OtherSheet other = new OtherSheet(cells, tables);
-        items.add(new Item(Kind.OTHER_TABLES, other.others + (other.isLost() ? 0 : other.lost.size()), List.of()));
+        items.add(new Item(
+                Kind.OTHER_TABLES,
+                other.others + (other.isLost() ? 0 : other.lost.size()),
+                List.of(),
+                List.of(),
+                other.firstOther.stream()
+                        .map(row -> new Statement.Excerpt(sheet, row.line(), row.texts()))
+                        .toList()));
         if (other.isLost()) {
             items.add(item(decided, tables.get(0), entry, sheet, other.lost));
             reportLost(
@@ -133,7 +140,7 @@ public final class Audit {
                 kind.hasAmounts() ? sums(audit, lines) : List.of(),
                 kind.hasAmounts() ? List.of(new Statement.Place(entry, sheet, spans(lines))) : List.of(),
                 lines.stream()
-                        .limit(kind.hasAmounts() ? Statement.MAX_EXCERPTS : 0)
+                        .limit(Statement.MAX_EXCERPTS)
                         .map(row -> new Statement.Excerpt(sheet, row.line(), row.texts()))
                         .toList());
     }

@@ -113,9 +113,9 @@ final class Looks {
         return traits.getOrDefault(trait, 0);
     }
 
-    /** Whether a line without figures fills several fields, and just as rows fill them. */
-    boolean namesARow(Row row, Look look) {
-        return look.names.cardinality() > 1
+    /** Whether a line without figures fills several fields, and just as rows fill them. A word may stand for its price. */
+    boolean namesARow(Row row, Look look, boolean hasWordForFigure) {
+        return look.names.cardinality() > (hasWordForFigure ? 0 : 1)
                 && count(look.names) > 0
                 && !isUnlike(look)
                 && look.names.stream().allMatch(field -> fits(row.text(field), field));

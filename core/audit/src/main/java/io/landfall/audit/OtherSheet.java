@@ -29,6 +29,8 @@ final class OtherSheet {
     /** Its other lines with figures. */
     long others;
 
+    Optional<Row> firstOther = Optional.empty();
+
     private final TableAudit read;
     private final Set<List<Double>> known = new HashSet<>();
     private final List<Row> titles = new ArrayList<>();
@@ -50,7 +52,7 @@ final class OtherSheet {
                 take(row, fieldOfCell.get());
             } else if (IntStream.range(0, row.size())
                     .anyMatch(field -> row.type(field).isNumber())) {
-                others++;
+                count(row);
             }
             if (fieldOfCell.isEmpty() && seen[0] < MAX_TITLES) {
                 titles.add(row);
@@ -149,8 +151,13 @@ final class OtherSheet {
         if (isRow && lost.size() < MAX_HELD) {
             lost.add(moved);
         } else if (!figures.isEmpty()) {
-            others++;
+            count(row);
         }
+    }
+
+    private void count(Row row) {
+        others++;
+        firstOther = firstOther.or(() -> Optional.of(row));
     }
 
     /** A selection of rows may have sums of its own. */

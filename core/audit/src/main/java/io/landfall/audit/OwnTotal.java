@@ -19,13 +19,14 @@ import java.util.stream.Stream;
 final class OwnTotal {
 
     private static final double SURE_DIGITS = 3;
+    private static final double NEAR_CENT = 0.011;
 
     private final TableAudit audit;
     private final RunningSums sums;
     private final boolean hasUnreadable;
     private final List<LeftLine> lines;
 
-    /** It is told whether a rejected row has something else in place of a figure. */
+    /** With {@code hasUnreadable}, a rejected row has something else in place of a figure. */
     OwnTotal(TableAudit audit, RunningSums sums, boolean hasUnreadable) {
         this.audit = audit;
         this.sums = sums;
@@ -34,9 +35,7 @@ final class OwnTotal {
     }
 
     void check() {
-        lines.stream()
-                .filter(line -> line.is(Verdict.OPEN) && isClaimed(line))
-                .forEach(line -> line.verdict = Verdict.DIFFERS);
+        findDifferingSums();
         List<LeftLine> proven = lines.stream()
                 .filter(line -> line.is(Verdict.PROVEN) && line.run.isPresent())
                 .toList();
@@ -63,6 +62,27 @@ final class OwnTotal {
         if (proven.stream()
                 .anyMatch(line -> isWhole(line) && line.run.orElseThrow().digits() >= SURE_DIGITS)) {
             audit.faults.removeIf(fault -> fault.kind() == Finding.Kind.TWICE);
+        }
+    }
+
+    /** An open line is a sum if it says so, or if it is unlike the rows and has the sum of the rows and the lost lines together. */
+    private void findDifferingSums() {
+        List<LeftLine> open =
+                lines.stream().filter(line -> line.is(Verdict.OPEN)).toList();
+        double[] lost = new double[audit.rows.figureFields.length];
+        open.stream()
+                .filter(line -> !line.isUnlike)
+                .forEach(line -> line.stated().forEach(column -> lost[column] += line.figures[column]));
+        for (LeftLine line : open) {
+            boolean hasAll = line.isUnlike
+                    && line.stated()
+                            .anyMatch(column -> lost[column] != 0
+                                    && sums.parts(column, 0, sums.size()) > 1
+                                    && Math.abs(sums.sum(column, 0, sums.size()) + lost[column] - line.figures[column])
+                                            < NEAR_CENT);
+            if (hasAll || isClaimed(line)) {
+                line.verdict = Verdict.DIFFERS;
+            }
         }
     }
 

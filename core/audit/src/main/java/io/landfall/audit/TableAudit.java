@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The audit of one table: a pass over its rows, a pass over its cells, and a verdict on each line that is in no row. */
@@ -164,7 +165,9 @@ final class TableAudit {
                     && around.isInBody(at)
                     && line.stated().findAny().isEmpty()
                     && !above.contains(line.row.texts())
-                    && ((looks.namesARow(line.row, line.look) && (follows || isAmongRows) && !hasWordsForFigures(line))
+                    && ((looks.namesARow(line.row, line.look, words(line) == 1)
+                                    && (follows || isAmongRows)
+                                    && !hasWordsForFigures(line))
                             || (follows
                                     && line.place == rows.slots()
                                     && looks.continuesFirstField(line.row, line.look)));
@@ -180,12 +183,25 @@ final class TableAudit {
 
     /** One word may stand for a price. Several are a header. */
     private boolean hasWordsForFigures(LeftLine line) {
-        long words = IntStream.of(rows.figureFields)
+        return words(line) > 1 || (line.place == 0 && (words(line) > 0 || rows.figureFields.length == 0));
+    }
+
+    /** The different words in the fields of figures. The name of the field counts twice. */
+    private long words(LeftLine line) {
+        return IntStream.of(rows.figureFields)
                 .filter(field -> Cells.isWord(line.row, field))
-                .mapToObj(line.row::text)
-                .distinct()
-                .count();
-        return words > 1 || (line.place == 0 && (words > 0 || rows.figureFields.length == 0));
+                .boxed()
+                .collect(Collectors.toMap(
+                        line.row::text,
+                        field -> Cells.isPartOf(
+                                        line.row.text(field), fields.get(field).name())
+                                ? 2L
+                                : 1L,
+                        Math::max))
+                .values()
+                .stream()
+                .mapToLong(count -> count)
+                .sum();
     }
 
     /** If the rows are the wrong lines, the figures of the file stand where rows have none. */

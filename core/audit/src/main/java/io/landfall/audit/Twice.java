@@ -4,6 +4,7 @@ import io.landfall.format.value.TotalLabel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,11 @@ final class Twice {
     private static final int MAX_COLUMNS = 12;
     private static final int MAX_LEADS = 3;
     private static final int SIGNED_WINDOW = 400;
+    private static final int LAST_ROWS = 5;
+
+    /** A figure of four digits. */
+    private static final double MIN_SUM_BY_TEXT = 1e3;
+
     private static final int MIN_PARTS_OF_DATED_TOTAL = 10;
 
     /** A plain row is a sum if fewer than one in 10 to this power of such files have its match by chance. */
@@ -74,7 +80,41 @@ final class Twice {
             }
             found.addAll(chained(List.copyOf(plain.values())));
         }
+        if (!isLong && figures.length > 0) {
+            found.addAll(sumsByText());
+        }
         return List.copyOf(found);
+    }
+
+    /** The last rows of a statement may have the turnover of each side: the sum of the rows above that share a text with them. */
+    private List<Long> sumsByText() {
+        List<Long> found = new ArrayList<>();
+        double[] amounts = figures[0];
+        for (int row = Math.max(0, rows.size() - LAST_ROWS); row < rows.size(); row++) {
+            int last = row;
+            boolean isLongEnough = Math.abs(amounts[row]) > MIN_SUM_BY_TEXT * Cells.lastPlace(amounts[row]);
+            // Most rows are smaller than one of the few above them, and cost no strings.
+            boolean isLarge = IntStream.range(Math.max(0, row - LAST_ROWS), row)
+                            .filter(above -> Math.abs(amounts[above]) < Math.abs(amounts[last]))
+                            .count()
+                    >= LAST_ROWS - 2;
+            if (isLongEnough
+                    && isLarge
+                    && IntStream.of(Field.where(fields, field -> field.type() == Field.Type.TEXT))
+                            .anyMatch(field -> isSumByText(last, field))) {
+                found.add(rows.line(row));
+            }
+        }
+        return found;
+    }
+
+    private boolean isSumByText(int row, int field) {
+        DoubleSummaryStatistics parts = rows.rowsWith(field, rows.text(row, field))
+                .filter(above -> above < row && !Double.isNaN(figures[0][above]))
+                .mapToDouble(above -> figures[0][above])
+                .summaryStatistics();
+        return parts.getCount() >= LAST_ROWS
+                && Math.abs(parts.getSum() - figures[0][row]) < 1e-9 * Math.abs(figures[0][row]);
     }
 
     /** The rows that are near the sum of some neighbours. It runs for every row, and mostly stops after two of them. */

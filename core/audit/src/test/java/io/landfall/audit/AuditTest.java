@@ -49,7 +49,7 @@ class AuditTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-lime|3|17.80", "-lime|5|61.06", "-lime|>20|", "-lime|5 h|", "-lime"})
+    @ValueSource(strings = {"-lime|3|17.80", "-lime|5|61.06", "-lime|>20|", "-lime|5 h|", "-lime||on request", "-lime"})
     void namesARowThatIsLeftOut(String line) throws IOException {
         assertThat(faults(GOODS + line)).containsExactly("LOST_ROWS [7]");
     }
@@ -109,6 +109,20 @@ class AuditTest {
         assertThat(faults(GOODS.replace("plum", "tea|43|1387.38\nplum") + "fruit|31|353.24"))
                 .containsExactly("TWICE [4, 8]");
         assertThat(faults(GOODS + "Name||")).containsExactly("FOREIGN [7]");
+    }
+
+    @Test
+    void namesTheStoredTurnoverOfOneSide() throws IOException {
+        assertThat(faults("""
+Text|Side|Amount#
+a|D|15.31
+b|D|9.40
+c|C|700.00
+d|D|73.70
+e|D|14.86
+f|D|9.87
+turnover|D|123.14
+""")).containsExactly("TWICE [8]");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static io.landfall.contract.reading.Check.Kind.OWN_TOTAL;
 import io.landfall.audit.Finding;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -55,7 +56,7 @@ public record FileChecks(List<Check> checks, List<Message> reasons, Optional<Sta
         List<Check> checks = new ArrayList<>(layout.map(TableLayout::checks).orElse(List.of()));
         // A savepoint of an earlier release may have a part of the rows.
         Optional<AuditedRows> all = audited.filter(found -> found.statement().linesInFile() == rows.read()
-                && layout.stream().allMatch(FileChecks::isAudited));
+                && layout.stream().allMatch(pinned -> isAudited(pinned, contract)));
         all.ifPresent(found -> {
             checks.addAll(found.checks());
             found.tally().findings().stream().map(Finding::check).forEach(checks::add);
@@ -89,13 +90,19 @@ public record FileChecks(List<Check> checks, List<Message> reasons, Optional<Sta
     }
 
     /** Where each line is a row, the audit of the rows is the whole audit. */
-    private static boolean isAudited(TableLayout layout) {
+    private static boolean isAudited(TableLayout layout, DatasetContract contract) {
+        long declaredBody = 2L
+                + (DoubtPolicy.of(contract).findsLayout()
+                        ? 0
+                        : contract.csv().header().skipLines());
         return layout.statement().isPresent()
-                || layout.tables().stream()
-                        .allMatch(table -> table.lines().skipped().isEmpty()
-                                && table.fields().filledDown().isEmpty()
-                                && (table.lines().body() == 1
-                                        || layout.answers().isEmpty()));
+                || (!layout.format().hasSheets()
+                        && layout.tables().stream()
+                                .allMatch(table -> table.lines().skipped().isEmpty()
+                                        && table.lines().body() <= declaredBody
+                                        && table.fields().filledDown().isEmpty()
+                                        && (table.lines().body() == 1
+                                                || layout.answers().isEmpty())));
     }
 
     /** SQL runs after the amounts were added up. If it may have changed them, the statement has only lines. */

@@ -88,7 +88,7 @@ class DamageTest {
         return rates;
     }
 
-    /** Of a file without a known truth: the lines that are no rows, and that a word or a formula calls sums. */
+    /** Of a file whose sums are not known: the lines that are no rows, and that a word or a formula calls sums. */
     private static Set<Long> labelledSums(Table table) {
         Set<Long> rows = table.rows().stream().map(StoredRow::line).collect(Collectors.toSet());
         return table.cells().stream()
