@@ -64,15 +64,12 @@ final class Surroundings {
     private boolean hasCaptions(LeftLine line) {
         double[] figures =
                 line.stated().mapToDouble(column -> line.figures[column]).toArray();
-        boolean areYears = line.stated().allMatch(column -> isYear(line.figures[column]) && !hasYears(column))
-                && (figures.length == 1
-                        ? line.isUnlike && line.look.label() == TotalLabel.NONE && line.row.filled() == 1
-                        : IntStream.range(1, figures.length)
-                                .allMatch(at -> Math.abs(figures[at] - figures[at - 1]) <= 10))
-                && (line.isUnlike
-                        || DoubleStream.of(figures).distinct().count() > 2
-                        || line.place == 0
-                                && line.stated().allMatch(column -> isName(line.row, rows.figureFields[column])));
+        boolean areNear = figures.length == 1
+                ? line.row.filled() == 1
+                : IntStream.range(1, figures.length).allMatch(at -> Math.abs(figures[at] - figures[at - 1]) <= 10);
+        boolean areYears = areNear
+                && line.stated().allMatch(column -> isYear(line.figures[column]) && !hasYears(column))
+                && (line.isUnlike || DoubleStream.of(figures).distinct().count() > 2);
         List<Double> all = IntStream.range(0, line.row.size())
                 .mapToObj(field -> Cells.value(line.row, field, "."))
                 .flatMap(Optional::stream)
