@@ -37,7 +37,7 @@ public final class WrittenOnce {
         this.rows = rows;
     }
 
-    /** Asks about those fields of a table that are read, and returns the ones to fill. */
+    /** Asks about those fields of a table that are read and have no {@link OwnValues}, and returns the ones to fill. */
     public static List<Integer> settle(Frame frame, Lines lines, IntPredicate isRead, Decisions decisions)
             throws UnreadableFileException {
         SkippedLines skipped = new SkippedLines(lines.skipped());
@@ -47,17 +47,22 @@ public final class WrittenOnce {
                 .toList();
         List<Integer> fields =
                 among(rows, frame.names()).stream().filter(isRead::test).toList();
-        if (fields.isEmpty()) {
-            return fields;
+        // An answer from an earlier release holds for all fields that it was given for.
+        if (!fields.isEmpty() && !decisions.isAnswered(question(frame, fields).id())) {
+            fields = fields.stream()
+                    .filter(field -> !OwnValues.areIn(rows, frame.names(), field))
+                    .toList();
         }
+        return !fields.isEmpty() && decisions.confirms(question(frame, fields)) ? fields : List.of();
+    }
+
+    private static Question question(Frame frame, List<Integer> fields) {
         List<String> names = fields.stream()
                 .map(field -> frame.names().get(field).isEmpty()
                         ? "[" + (field + 1) + "]"
                         : frame.names().get(field))
                 .toList();
-        Question question =
-                LineQuestions.writtenOnce(Decisions.scope(List.of(frame.scope(), fields.toString())), names);
-        return decisions.confirms(question) ? fields : List.of();
+        return LineQuestions.writtenOnce(Decisions.scope(List.of(frame.scope(), fields.toString())), names);
     }
 
     /** Such fields of the first rows of a table, from left to right. */
