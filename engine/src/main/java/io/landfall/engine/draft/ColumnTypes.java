@@ -88,8 +88,8 @@ final class ColumnTypes {
     private static boolean isAccountOfSide(String header) {
         String[] words = Vocabulary.wordsOf(header).split(" ", -1);
         return words.length == 2
-                && Vocabulary.is(Meaning.SIDE, words[0])
-                && Vocabulary.is(Meaning.DOTTED_CODE, words[1]);
+                && ((Vocabulary.is(Meaning.SIDE, words[0]) && Vocabulary.is(Meaning.DOTTED_CODE, words[1]))
+                        || (Vocabulary.is(Meaning.DOTTED_CODE, words[0]) && Vocabulary.is(Meaning.SIDE, words[1])));
     }
 
     static boolean isCode(ColumnProfile column, long values) {

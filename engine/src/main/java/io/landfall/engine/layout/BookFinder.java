@@ -204,7 +204,7 @@ public final class BookFinder {
         if (named.isEmpty()) {
             return sheet.with(rules.withoutNames(rows));
         }
-        Frame merged = sheet.withMerges(named.get());
+        Frame merged = names.withSpannedNames(sheet.withMerges(named.get()));
         Frame frame = rules.confirmed(
                 names.count(merged.names()) >= names.count(named.get().names()) ? merged : named.get(), rows);
         return sheet.with(frame.withNames(IntStream.range(0, sheet.columns().size())

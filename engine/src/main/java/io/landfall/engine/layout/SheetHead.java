@@ -18,6 +18,7 @@ import io.landfall.engine.layout.row.FormRows;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.layout.row.SpannedNames;
 import io.landfall.engine.layout.row.UnitRows;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
@@ -76,7 +77,8 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
         return head.with(
                 marked.isPresent()
                         ? marked.get()
-                        : head.withMerges(GuessedHeader.find(firstTable(head.frame.rows()), decisions)));
+                        : SpannedNames.addTo(
+                                head.withMerges(GuessedHeader.find(firstTable(head.frame.rows()), decisions))));
     }
 
     /** The frame that marks give it. */
@@ -136,7 +138,9 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
                 int field = merge.top() > bottom || merge.bottom() < top ? -1 : columns.indexOf(merge.left());
                 if (field >= 0
                         && merge.bottom() - merge.top() < MAX_HEIGHT
-                        && found.below().stream().anyMatch(row -> row.line() > merge.bottom() && !row.isBlank(field))) {
+                        && (isNamedBelow(found, merge, field)
+                                || found.below().stream()
+                                        .anyMatch(row -> row.line() > merge.bottom() && !row.isBlank(field)))) {
                     top = Math.min(top, merge.top());
                     bottom = Math.max(bottom, merge.bottom());
                 }
@@ -150,6 +154,11 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
         }
         Frame taller = Frame.of(rows, from, to);
         return taller.withUnits(UnitRows.count(taller.below(), taller.shape()));
+    }
+
+    /** A column of a form may have no values, and only its number below its name. */
+    private static boolean isNamedBelow(Frame frame, Sheet.Merge merge, int field) {
+        return frame.header().stream().anyMatch(row -> row.line() > merge.bottom() && !row.isBlank(field));
     }
 
     SheetHead with(Frame other) {

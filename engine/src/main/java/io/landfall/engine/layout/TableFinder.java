@@ -31,6 +31,7 @@ import io.landfall.engine.layout.row.LineAccount;
 import io.landfall.engine.layout.row.RowLengths;
 import io.landfall.engine.layout.row.RowShape;
 import io.landfall.engine.layout.row.SkippedLines;
+import io.landfall.engine.layout.row.SpannedNames;
 import io.landfall.engine.layout.row.UnitRows;
 import io.landfall.engine.layout.spelling.Spellings;
 import io.landfall.engine.layout.title.TitleColumns;
@@ -85,7 +86,7 @@ public final class TableFinder {
     /** What the lines below such a frame are. */
     public static Lines lines(Grid body, Frame frame, List<Mark> marks) throws IOException {
         return BodyReading.of(
-                        body,
+                        SpannedNames.withTotalsInPlace(body, frame),
                         frame,
                         frame.shape(),
                         new Decisions(Map.of(), Decisions.Asker.ASSUME).marked(marks),
@@ -187,7 +188,7 @@ public final class TableFinder {
         TitleUnit.check(frame, terms);
         LineDecisions decided = decisions.lines(head.entry(), head.syntax().sheet());
         BodyReading sorted = BodyReading.of(
-                records,
+                SpannedNames.withTotalsInPlace(records, frame),
                 frame,
                 shape,
                 decisions,

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.layout.row.SpannedNames;
 import io.landfall.format.record.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -172,6 +173,29 @@ public final class ColumnNames {
                 .toList());
     }
 
+    /** Adds the {@link SpannedNames} that columns have. Contracts that know such a field by its position keep it unnamed. */
+    public Frame withSpannedNames(Frame frame) {
+        if (frame.header().size() < 2 || !frame.names().contains("")) {
+            return frame;
+        }
+        return frame.withNames(IntStream.range(0, frame.names().size())
+                .mapToObj(field -> field > 0
+                                && frame.names().get(field).isEmpty()
+                                && mayBeGroup(frame.header().get(0).text(field - 1))
+                        ? known(SpannedNames.of(frame, field))
+                        : frame.names().get(field))
+                .toList());
+    }
+
+    private boolean mayBeGroup(String text) {
+        String key = key(text);
+        return !key.isEmpty() && normalised.keySet().stream().anyMatch(name -> name.startsWith(key));
+    }
+
+    private String known(String name) {
+        return count(List.of(name)) > 0 ? name : "";
+    }
+
     /** The names below a new level of groups may repeat, and so match more columns alone. A column that spans all levels shows the whole header. */
     private Frame withUpperRows(Frame lower, List<Row> head, int top, int bottom) {
         int[] known = match(lower.names());
@@ -205,7 +229,7 @@ public final class ColumnNames {
                     from >= Math.max(0, to - MAX_HEIGHT)
                             && Math.max(head.get(from).size(), head.get(to - 1).size()) > Math.max(most, tooNarrow);
                     from--) {
-                Frame frame = withoutGroups(Frame.of(head, from, to));
+                Frame frame = withSpannedNames(withoutGroups(Frame.of(head, from, to)));
                 int count = count(frame.names());
                 if (count > most) {
                     best = Optional.of(frame);

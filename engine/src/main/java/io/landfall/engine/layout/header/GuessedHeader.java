@@ -81,7 +81,7 @@ public final class GuessedHeader {
                 .filter(field -> looksAlike(first.text(field), others, field))
                 .count();
         boolean isHeader = 2 * alike < first.filled() || asks(top, false);
-        return Frame.of(rows, top, isHeader ? top + 1 : top);
+        return isHeader ? HeaderStack.withLowerLevels(Frame.of(rows, top, top + 1), shape) : Frame.of(rows, top, top);
     }
 
     private static boolean looksAlike(String text, List<Row> others, int field) {

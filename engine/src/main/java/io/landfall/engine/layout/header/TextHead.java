@@ -8,6 +8,7 @@ import io.landfall.engine.layout.mark.FieldNames;
 import io.landfall.engine.layout.mark.MarkedColumns;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.Frame;
+import io.landfall.engine.layout.row.SpannedNames;
 import io.landfall.engine.question.ValueQuestions;
 import io.landfall.format.csv.StrayQuotes;
 import io.landfall.format.csv.TextGrid;
@@ -61,7 +62,7 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
         text = given.isPresent()
                 ? repaired(given.get().text(), given.get().frame(), false)
                 : repaired(text, GuessedHeader.assumed(rows(text.grid(1))), false);
-        return new TextHead(text, frame(text, decisions), 1, false).marked(decisions);
+        return new TextHead(text, SpannedNames.addTo(frame(text, decisions)), 1, false).marked(decisions);
     }
 
     /** The text with the grammar of quotes that suits a frame; see {@link StrayQuotes#repair}. */

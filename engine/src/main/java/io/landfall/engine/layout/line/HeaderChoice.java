@@ -72,7 +72,7 @@ public final class HeaderChoice {
             first = first < 0
                             && line.fits
                             && line.asHeader.isEmpty()
-                            && (hasNames || 3 * rows.get(at).filled() > shape.used())
+                            && (hasNames || (3 * rows.get(at).filled() > shape.used() && !isStray(at)))
                     ? at
                     : first;
         }
@@ -130,6 +130,16 @@ public final class HeaderChoice {
         return new Seen(Optional.ofNullable(weakSign(at, fits, isBelowNames, isUnsettled)), fits, isComplete);
     }
 
+    /** Whether a line has numbers that belong to no name, above a line without any, as the helper cells above a title are. */
+    private boolean isStray(int at) {
+        Row row = rows.get(at);
+        return at + 1 < rows.size()
+                && !shape.fit(rows.get(at + 1)).isData()
+                && !shape.identifying().isEmpty()
+                && shape.identifying().stream()
+                        .allMatch(field -> row.isBlank(field) || CellKind.of(row, field) == CellKind.NUMBER);
+    }
+
     /** Names such as {@code 1 USD} and {@code 5 kg} read as numbers, but all have letters. */
     private static boolean hasBareValue(Row row) {
         return row.texts().stream()
@@ -162,7 +172,10 @@ public final class HeaderChoice {
         }
         boolean mayBeNames = isMixed
                 || (fits && (NumberedHeader.isPossible(rows, at, shape) || (isUnsettled && hasEmptyCorner(at))));
-        return mayBeNames && !isBelowNames ? Sign.MAYBE_NAMES : null;
+        if (!mayBeNames || isBelowNames) {
+            return null;
+        }
+        return NumberedHeader.numbersColumns(rows, at) ? Sign.COLUMN_NUMBERS : Sign.MAYBE_NAMES;
     }
 
     private Optional<Candidate> candidate(int last) {

@@ -5,9 +5,11 @@ import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.LineAbove;
 import io.landfall.engine.layout.row.Remarks;
 import io.landfall.engine.layout.row.RowShape;
+import io.landfall.engine.layout.row.SpannedNames;
 import io.landfall.engine.layout.row.UnitRows;
 import io.landfall.format.record.Row;
 import io.landfall.format.value.Vocabulary;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -103,7 +105,57 @@ public final class HeaderStack {
         if (frame.names().get(0).isEmpty() && bottom + 1 < rows.size() && namesFirstColumns(bottom + 1, top < bottom)) {
             frame = Frame.of(rows, top, bottom + 2);
         }
+        frame = withLowerLevels(frame, shape);
         return frame.withUnits(UnitRows.count(frame.below(), shape));
+    }
+
+    /**
+     * The same header with the lines below it that name its unnamed fields. Above columns of words, such lines have no other sign of a
+     * header: they have cells only below names that span columns, and their words are not among the values.
+     */
+    public static Frame withLowerLevels(Frame frame, RowShape shape) {
+        List<Row> rows = frame.rows();
+        HeaderStack stack = new HeaderStack(rows, shape);
+        int top = frame.titles().size();
+        Frame tallest = frame;
+        for (int at = top + frame.header().size();
+                at < Math.min(top + MAX_HEIGHT, rows.size() - 1) && stack.isLowerLevel(at, frame.names());
+                at++) {
+            Frame taller = Frame.of(rows, top, at + 1);
+            tallest = unnamed(taller) < unnamed(tallest) ? taller : tallest;
+        }
+        return tallest;
+    }
+
+    private static int unnamed(Frame frame) {
+        return Collections.frequency(SpannedNames.addTo(frame).names(), "");
+    }
+
+    private boolean isLowerLevel(int at, List<String> names) {
+        Row row = rows.get(at);
+        List<Row> below = RowShape.spread(rows.subList(at + 1, rows.size())).stream()
+                .filter(other -> !other.cells().equals(row.cells()))
+                .toList();
+        return isBelowAlike(at)
+                && row.filled() > 0
+                && row.extent() <= Math.min(names.size(), shape.width())
+                && row.texts().stream().noneMatch(text -> Vocabulary.isUnit(text) || text.matches("[\\[(].*"))
+                && IntStream.range(0, row.extent())
+                        .filter(field -> !row.isBlank(field))
+                        .allMatch(field -> CellKind.of(row, field) == CellKind.TEXT
+                                && isSpanned(field, names)
+                                && below.stream()
+                                        .noneMatch(other -> other.text(field).equals(row.text(field))));
+    }
+
+    /** Whether a field is one of several with values below one name, which is not the first name. */
+    private boolean isSpanned(int field, List<String> names) {
+        int unnamed = names.get(field).isEmpty() ? field : field + 1;
+        return unnamed < Math.min(names.size(), shape.width())
+                && names.get(unnamed).isEmpty()
+                && (shape.kinds().get(unnamed) != CellKind.TEXT
+                        || !shape.sparse().contains(unnamed))
+                && names.stream().limit(unnamed).filter(name -> !name.isEmpty()).count() > 1;
     }
 
     /** pandas writes the name of the first column below a stacked header, and people write the first names lower than the others. */

@@ -117,6 +117,19 @@ final class NumberedHeader {
                 && isUnusual(rows, at, shape, NumberedHeader::isOrdered);
     }
 
+    /** Whether a row counts from 1 directly below a line of words. A form may have a number twice. */
+    static boolean numbersColumns(List<Row> rows, int at) {
+        List<String> cells = rows.get(at).texts().stream().distinct().toList();
+        return at > 0
+                && cells.size() >= MANY
+                && Frame.lineAfter(rows.get(at - 1)) == rows.get(at).line()
+                && rows.get(at - 1).filled() > 1
+                && rows.get(at - 1).texts().stream().anyMatch(text -> CellKind.of(text) == CellKind.TEXT)
+                && rows.get(at).filled() <= cells.size() + 1
+                && IntStream.range(0, cells.size())
+                        .allMatch(index -> cells.get(index).equals(String.valueOf(index + 1)));
+    }
+
     /** Even steps distinguish a scale from a large first row below its header. */
     static boolean isEvenScale(List<Row> rows, int at, RowShape shape) {
         return isScale(rows, at, shape) && steps(numbers(rows.get(at), shape)).size() == 1;

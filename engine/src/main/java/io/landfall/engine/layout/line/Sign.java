@@ -135,6 +135,8 @@ enum Sign {
     SOME_NAMES(3.1),
     /** Names for the first fields of longer rows. */
     FIRST_NAMES(2),
+    /** The numbers of a form's columns, below its names. */
+    COLUMN_NUMBERS(1),
     /** Words among numbers, or numbers that may be in order by chance. */
     MAYBE_NAMES(0.5),
     UNITS(-2),

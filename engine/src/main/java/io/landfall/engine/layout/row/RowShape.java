@@ -2,6 +2,7 @@ package io.landfall.engine.layout.row;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.NumberAffix;
 import io.landfall.format.value.WrittenNumber;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,12 +58,15 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, Set<Inte
             int numbers = 0;
             int times = 0;
             int filled = 0;
+            int withUnit = 0;
             for (Row row : examples) {
                 CellKind kind = CellKind.of(row, field);
                 numbers += kind == CellKind.NUMBER ? 1 : 0;
                 times += kind == CellKind.TIME ? 1 : 0;
                 filled += kind == CellKind.EMPTY ? 0 : 1;
+                withUnit += kind == CellKind.TEXT && hasUnit(row.text(field)) ? 1 : 0;
             }
+            numbers += withUnit > 1 && 3 * (numbers + withUnit) >= 2 * filled ? withUnit : 0;
             CellKind typed = times > numbers ? CellKind.TIME : CellKind.NUMBER;
             kinds.add(filled == 0 ? CellKind.EMPTY : 2 * Math.max(numbers, times) >= filled ? typed : CellKind.TEXT);
             if (2 * filled <= examples.size()) {
@@ -72,6 +76,13 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, Set<Inte
             }
         }
         return new RowShape(kinds, identifying, sparse);
+    }
+
+    /** One cell such as {@code 5 h} may be a name, but a column of them has figures. */
+    private static boolean hasUnit(String text) {
+        return WrittenNumber.amongFigures(text)
+                .filter(number -> number.affix() == NumberAffix.UNIT)
+                .isPresent();
     }
 
     public static List<Row> spread(List<Row> rows) {
