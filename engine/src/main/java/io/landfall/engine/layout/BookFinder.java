@@ -64,6 +64,12 @@ public final class BookFinder {
                 repeated.add(sheet, blocks.get(0), contract.columns());
             }
         }
+        for (Map.Entry<Sheet, List<Sheet>> extracts : repeated.extracts().entrySet()) {
+            for (Sheet sheet : unwanted(extracts.getValue(), extracts.getKey())) {
+                tables.remove(sheet);
+                repeated.remove(sheet);
+            }
+        }
         for (Map.Entry<Sheet, Sheet> selection : repeated.selections().entrySet()) {
             Sheet sheet = selection.getKey();
             if (decisions.confirms(
@@ -78,6 +84,25 @@ public final class BookFinder {
             }
         }
         return tables.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Asks once about all extracts of a sheet, unless someone has decided on that sheet as a summary. */
+    private List<Sheet> unwanted(List<Sheet> extracts, Sheet whole) throws UnreadableFileException {
+        if (decisions.isAnswered(TableQuestions.repeats(whole.name()).id())) {
+            return List.of();
+        }
+        List<Sheet> unmarked = new ArrayList<>();
+        for (Sheet sheet : extracts) {
+            if (!decisions
+                    .given(TableQuestions.selection(sheet.name(), whole.name()))
+                    .equals(Optional.of(Decisions.KEEP))) {
+                unmarked.add(sheet);
+            }
+        }
+        List<String> sheets = unmarked.stream().map(Sheet::name).toList();
+        return !sheets.isEmpty() && decisions.confirms(TableQuestions.extracts(sheets, whole.name()))
+                ? unmarked
+                : List.of();
     }
 
     /** Asks about each sheet whose title names another subject, or another unit than that of the contract, or else of the first sheet. */

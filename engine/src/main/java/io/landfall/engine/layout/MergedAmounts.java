@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.decision.Terms;
 import io.landfall.engine.question.ValueQuestions;
@@ -14,10 +15,14 @@ import io.landfall.format.value.TotalLabel;
 import io.landfall.format.value.WrittenNumber;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,17 +32,22 @@ final class MergedAmounts {
 
     /** The columns of the sheet in which they count once. Prices and codes hold for each row. */
     static List<Integer> settle(SheetHead head, int[] columnOfField, Terms terms) throws IOException {
-        List<Integer> once = new ArrayList<>();
-        for (Map.Entry<Integer, Sheet.Merge> first :
-                firstMerges(head, columnOfField, terms).entrySet()) {
-            int index = first.getKey();
-            if (countsOnce(terms.contract().columns().get(index), first.getValue(), head, terms)) {
-                IntStream.range(0, columnOfField.length)
-                        .filter(field -> columnOfField[field] == index)
-                        .forEach(field -> once.add(head.columns().get(field)));
+        // Columns that are merged over the same lines have one cause, and one question.
+        Map<List<Integer>, List<Integer>> byLines = new LinkedHashMap<>();
+        firstMerges(head, columnOfField, terms).forEach((index, merge) -> {
+            if (isAdded(terms.contract().columns().get(index), terms)) {
+                byLines.computeIfAbsent(List.of(merge.top(), merge.bottom()), any -> new ArrayList<>())
+                        .add(index);
             }
+        });
+        Set<Integer> once = new HashSet<>();
+        for (Map.Entry<List<Integer>, List<Integer>> group : byLines.entrySet()) {
+            once.addAll(countOnce(group.getValue(), group.getKey(), head, terms));
         }
-        return once;
+        return IntStream.range(0, columnOfField.length)
+                .filter(field -> once.contains(columnOfField[field]))
+                .mapToObj(head.columns()::get)
+                .toList();
     }
 
     /** By the index of the contract's column. Repeated headers and totals are merged too, but are no rows. */
@@ -74,19 +84,33 @@ final class MergedAmounts {
         return first;
     }
 
-    private static boolean countsOnce(Column column, Sheet.Merge merge, SheetHead head, Terms terms)
-            throws UnreadableFileException {
-        String title = Decisions.shown(column.source());
+    /** Notes the other numbers, unless they are whole. */
+    private static boolean isAdded(Column column, Terms terms) {
         boolean isAdded = TotalRules.of(terms.contract()).measures().stream()
                 .anyMatch(
                         measure -> measure.column().equals(column.name()) && measure.summary() != Measure.Summary.MEAN);
-        if (!isAdded) {
-            if (!(column.type() instanceof ColumnType.Int64)) {
-                terms.decisions().note(Message.of("sheet.merged-numbers").with("column", title));
-            }
-            return false;
+        if (!isAdded && !(column.type() instanceof ColumnType.Int64)) {
+            terms.decisions().note(Message.of("sheet.merged-numbers").with("column", Decisions.shown(column.source())));
         }
-        return terms.decisions()
-                .confirms(ValueQuestions.merged(head.frame().scope(), column, title, merge.top(), merge.bottom()));
+        return isAdded;
+    }
+
+    /** The answer for the first of some columns holds for all that have none of their own. */
+    private static List<Integer> countOnce(List<Integer> indexes, List<Integer> lines, SheetHead head, Terms terms)
+            throws UnreadableFileException {
+        List<Column> columns =
+                indexes.stream().map(terms.contract().columns()::get).toList();
+        Function<List<Column>, Question> about =
+                some -> ValueQuestions.merged(head.frame().scope(), some, lines.get(0), lines.get(1));
+        boolean isUsual = terms.decisions().confirms(about.apply(columns));
+        List<Integer> once = new ArrayList<>();
+        for (int at = 0; at < columns.size(); at++) {
+            Optional<String> own =
+                    at == 0 ? Optional.empty() : terms.decisions().given(about.apply(List.of(columns.get(at))));
+            if (own.map(answer -> !answer.equals(Decisions.KEEP)).orElse(isUsual)) {
+                once.add(indexes.get(at));
+            }
+        }
+        return once;
     }
 }

@@ -10,6 +10,7 @@ import io.landfall.format.value.Vocabulary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,11 +31,14 @@ final class RepeatedSheets {
     /** The longest sheets, in which the rows of others are searched. */
     private static final int MAX_SEARCHED = 20;
 
+    /** Rows with fewer values, such as a name and a day, are equal by chance. */
+    private static final int MIN_COLUMNS = 3;
+
     private final List<Content> contents = new ArrayList<>();
 
-    /** A hash of a table's rows, the sorted hashes of each, and the sums of its columns of numbers. */
+    /** A hash of a table's rows, the sorted hashes of each, the sums of its columns of numbers, and the columns that have values. */
     @SuppressWarnings("ArrayRecordComponent") // compared by identity
-    private record Content(Sheet sheet, long hash, int[] rows, Map<Integer, Double> sums) {
+    private record Content(Sheet sheet, long hash, int[] rows, Map<Integer, Double> sums, BitSet filled, Grid grid) {
 
         /** The list of one month may be a part of the next month's. */
         boolean isSelectionOf(Content other) {
@@ -43,6 +47,26 @@ final class RepeatedSheets {
                     && !sums.isEmpty()
                     && IntStream.of(rows).allMatch(row -> Arrays.binarySearch(other.rows, row) >= 0)
                     && !(isOfPeriod() && other.isOfPeriod());
+        }
+
+        /** Whether it may repeat rows of another sheet without some of their columns. */
+        boolean isNarrowerThan(Content other) {
+            return rows.length > 1
+                    && rows.length <= other.rows.length
+                    && filled.cardinality() >= MIN_COLUMNS
+                    && filled.cardinality() < other.filled.cardinality()
+                    && filled.stream().allMatch(other.filled::get)
+                    && !(isOfPeriod() && other.isOfPeriod());
+        }
+
+        /** The sorted hashes of its rows in some columns. */
+        int[] rowsIn(BitSet columns) throws IOException {
+            IntStream.Builder hashes = IntStream.builder();
+            grid.read(row -> {
+                hashes.add(columns.stream().mapToObj(row::text).toList().hashCode());
+                return true;
+            });
+            return hashes.build().sorted().toArray();
         }
 
         private boolean isOfPeriod() {
@@ -56,11 +80,16 @@ final class RepeatedSheets {
         IntStream.Builder rows = IntStream.builder();
         Map<Integer, Double> sums = new HashMap<>();
         Grid body = sheet.grid(table.fields().columnOfField(), table.lines().body(), true);
-        TableFinder.without(body, table.lines()).read(row -> {
+        Grid grid = TableFinder.without(body, table.lines());
+        BitSet filled = new BitSet();
+        grid.read(row -> {
             int own = row.cells().hashCode();
             rows.add(own);
             hash[0] = hash[0] * 0x100000001B3L + own;
             for (int column = 0; column < row.size(); column++) {
+                if (!filled.get(column) && !row.isBlank(column)) {
+                    filled.set(column);
+                }
                 if (row.type(column) == CellType.NUMBER
                         && columns.get(column).type().isNumber()) {
                     sums.merge(column, Double.valueOf(row.text(column)), Double::sum);
@@ -69,16 +98,14 @@ final class RepeatedSheets {
             return true;
         });
         if (hash[0] != 0) {
-            contents.add(new Content(sheet, hash[0], rows.build().sorted().toArray(), sums));
+            contents.add(new Content(sheet, hash[0], rows.build().sorted().toArray(), sums, filled, grid));
         }
     }
 
     /** For each sheet whose rows are all on another, that one. A summary that consists of its selections is left to {@link #find}. */
     Map<Sheet, Sheet> selections() {
         List<Sheet> summaries = find();
-        List<Content> longestFirst = contents.stream()
-                .sorted(Comparator.comparingInt(content -> -content.rows().length))
-                .toList();
+        List<Content> longestFirst = longestFirst();
         Map<Sheet, Sheet> found = new LinkedHashMap<>();
         for (int at = 0; at < Math.min(MAX_SEARCHED, longestFirst.size()); at++) {
             Content whole = longestFirst.get(at);
@@ -92,6 +119,34 @@ final class RepeatedSheets {
             }
         }
         return found;
+    }
+
+    /** For each sheet, those that repeat some of its rows in fewer columns. Leaving out that sheet would lose the other columns. */
+    Map<Sheet, List<Sheet>> extracts() throws IOException {
+        List<Content> rest = new ArrayList<>(contents);
+        Map<Sheet, List<Sheet>> found = new LinkedHashMap<>();
+        for (Content whole : longestFirst().stream().limit(MAX_SEARCHED).toList()) {
+            Map<BitSet, int[]> known = new HashMap<>();
+            for (Content part : rest.contains(whole) ? List.copyOf(rest) : List.<Content>of()) {
+                if (!part.isNarrowerThan(whole)) {
+                    continue;
+                }
+                int[] rows = known.containsKey(part.filled()) ? known.get(part.filled()) : whole.rowsIn(part.filled());
+                known.put(part.filled(), rows);
+                if (IntStream.of(part.rowsIn(part.filled())).allMatch(row -> Arrays.binarySearch(rows, row) >= 0)) {
+                    found.computeIfAbsent(whole.sheet(), any -> new ArrayList<>())
+                            .add(part.sheet());
+                    rest.remove(part);
+                }
+            }
+        }
+        return found;
+    }
+
+    private List<Content> longestFirst() {
+        return contents.stream()
+                .sorted(Comparator.comparingInt(content -> -content.rows().length))
+                .toList();
     }
 
     void remove(Sheet sheet) {

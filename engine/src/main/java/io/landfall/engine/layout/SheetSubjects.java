@@ -120,6 +120,7 @@ final class SheetSubjects {
                     ? 2
                     : letters(title).equals(letters(name)) ? 0 : 1;
         }
+        evidence += first.titles().stream().anyMatch(usual -> TitleWords.reverses(title, usual)) ? 2 : 0;
         List<String> ours = title.isEmpty() ? List.of(name) : own.titles();
         List<String> theirs = title.isEmpty() ? List.of(first.sheet().name()) : first.titles();
         boolean addsMeasure = TitleWords.addsMeasure(ours, theirs);

@@ -43,6 +43,15 @@ public final class TableQuestions {
         return sheet("selection", sheet, text, Advice.LEAVE_OUT);
     }
 
+    /** About the sheets that repeat rows of another one, with fewer columns. */
+    public static Question extracts(List<String> sheets, String other) {
+        Message text = Message.of("look.extracts")
+                .with("sheets", Decisions.listed(sheets))
+                .with("other", Decisions.shown(other));
+        return Entry.of(Kind.SHEET, "extracts", Decisions.scope(List.of("extracts", other)), text)
+                .leaveOutOrKeep(Message.of("look.extracts.leave-out"), Message.of("sheet.keep"), Advice.LEAVE_OUT);
+    }
+
     public static Question otherUnit(String sheet, String found, String usual) {
         Message text = Message.of("look.sheet-unit")
                 .with("sheet", Decisions.shown(sheet))

@@ -197,13 +197,19 @@ public final class ValueQuestions {
                 .question();
     }
 
-    /** About an amount in cells that are merged over several lines. */
-    public static Question merged(String scope, Column column, String header, long first, long last) {
-        Message text = Message.of("look.merged")
-                .with("column", header)
-                .with("first", first)
-                .with("last", last);
-        return Entry.of(Kind.SECOND_TABLE, "merged-" + column.name(), scope, text)
+    /** About amounts in cells that are merged over several lines. The first column gives it its id. */
+    public static Question merged(String scope, List<Column> columns, long first, long last) {
+        List<String> headers = columns.stream().map(Column::source).toList();
+        Message text = columns.size() == 1
+                ? Message.of("look.merged")
+                        .with("column", Decisions.shown(headers.get(0)))
+                        .with("first", first)
+                        .with("last", last)
+                : Message.of("look.merged-columns")
+                        .with("columns", Decisions.listed(headers))
+                        .with("first", first)
+                        .with("last", last);
+        return Entry.of(Kind.SECOND_TABLE, "merged-" + columns.get(0).name(), scope, text)
                 .choice("once", Message.of("look.merged-once"))
                 .choice(Decisions.KEEP, Message.of("look.merged-each"))
                 .orRefuse();

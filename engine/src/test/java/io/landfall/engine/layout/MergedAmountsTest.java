@@ -49,4 +49,26 @@ class MergedAmountsTest {
     void aMergedPriceRaisesNothing() throws IOException {
         assertThat(Reading.of(SERIES, book).notes()).isEmpty();
     }
+
+    @Test
+    void oneAnswerHoldsForAllAmountsThatAreMergedOverTheSameLines() throws IOException {
+        DatasetContract two = Reading.contract(
+                "{name: name, logicalType: string}, {name: cost, logicalType: integer}, {name: amount, logicalType: integer}",
+                "format: xlsx",
+                "reading: ask",
+                "series: additions",
+                "overview: {sums: [cost, amount]}");
+        byte[] file = new WrittenBook()
+                .sheet("A")
+                .row("name", "cost", "amount")
+                .row("tea", 70, 410)
+                .row("fig", "", "")
+                .row("plum", 9, 88)
+                .merge("B2:B3")
+                .merge("C2:C3")
+                .xlsx();
+
+        assertThat(Reading.question(two, file).text().english()).contains("'cost', 'amount' are merged");
+        assertThat(Reading.answered(two, file, 0).rows()).containsExactly("tea|70|410", "fig|0|0", "plum|9|88");
+    }
 }

@@ -93,6 +93,7 @@ class QuestionIdsTest {
         has(TableQuestions.someColumns("May", List.of()), "sheet@8c78fe5b9936 *leave-out keep refuse");
         has(TableQuestions.continues("May"), "sheet@8c78fe5b9936 *leave-out keep refuse");
         has(TableQuestions.repeats("May"), "sheet@8c78fe5b9936 *leave-out keep refuse");
+        has(TableQuestions.extracts(List.of("May"), "All"), "sheet:extracts@9f4bac46063d *leave-out keep refuse");
         has(TableQuestions.selection("May", "All"), "sheet:selection@8c78fe5b9936 *leave-out keep refuse");
         has(TableQuestions.otherUnit("May", "t", "kg"), "sheet:unit@8c78fe5b9936 *leave-out keep refuse");
         has(
@@ -134,7 +135,7 @@ class QuestionIdsTest {
                 "unit:load@055360f469b8 *reject refuse");
         has(ValueQuestions.shownCurrencies("1f", LOAD, List.of()), "unit:load@1f refuse keep");
         has(ValueQuestions.timeScale("t", "T", "s", Unit.SECONDS), "unit:t@043a718774c5 refuse same");
-        has(ValueQuestions.merged("1f", LOAD, "Load", 2, 4), "second-table:merged-load@1f *once keep refuse");
+        has(ValueQuestions.merged("1f", List.of(LOAD), 2, 4), "second-table:merged-load@1f *once keep refuse");
         has(ValueQuestions.unread("1f", "rejects", ANY, true), "second-table:rejects@1f *keep refuse");
     }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Compares the words of titles. Case, numbers and months do not count. */
@@ -82,6 +83,28 @@ public final class TitleWords {
     public static boolean addsPhrase(String title, List<String> others) {
         return added(title, others).stream()
                 .anyMatch(word -> Character.isLowerCase(word.group().charAt(0)));
+    }
+
+    /** Whether a title has most words of another, and a name in another place among them: "From Oslo to Bergen", "From Bergen to Oslo". */
+    public static boolean reverses(String title, String other) {
+        List<String> ours = words(title);
+        List<String> theirs = words(other);
+        List<String> shared = ours.stream().filter(theirs::contains).toList();
+        List<String> reordered = theirs.stream().filter(ours::contains).toList();
+        return shared.size() > 2
+                && 2 * shared.size() > Math.max(ours.size(), theirs.size())
+                && IntStream.range(0, shared.size())
+                        .anyMatch(at -> Character.isUpperCase(shared.get(at).charAt(0))
+                                && !shared.get(at).equals(reordered.get(at)));
+    }
+
+    private static List<String> words(String text) {
+        return WORD.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> Vocabulary.month(word) <= 0)
+                .distinct()
+                .toList();
     }
 
     /** Whether a text has a year or a month. */

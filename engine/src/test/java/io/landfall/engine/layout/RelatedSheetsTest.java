@@ -1,0 +1,90 @@
+package io.landfall.engine.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Question;
+import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.TableQuestions;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RelatedSheetsTest {
+    private static final DatasetContract TRIPS = Reading.contract(
+            "{name: driver, logicalType: string}, {name: van, logicalType: string}, {name: town, logicalType: string}, "
+                    + "{name: stops, logicalType: integer}, {name: amount, logicalType: integer}",
+            "format: xlsx",
+            "reading: ask",
+            "series: additions");
+
+    private static byte[] trips(int lastStops) throws IOException {
+        return new WrittenBook()
+                .sheet("All")
+                .row("driver", "van", "town", "stops", "amount")
+                .row("Ann", "red", "Ely", 7, 410)
+                .row("Ann", "red", "Rye", 3, 125)
+                .row("Bob", "blue", "Ayr", 12, 370)
+                .row("Bob", "grey", "Wye", 5, 88)
+                .sheet("Ann")
+                .row("driver", "van", "town", "stops")
+                .row("Ann", "red", "Ely", 7)
+                .row("Ann", "red", "Rye", 3)
+                .sheet("Bob")
+                .row("driver", "van", "town", "stops")
+                .row("Bob", "blue", "Ayr", 12)
+                .row("Bob", "grey", "Wye", lastStops)
+                .xlsx();
+    }
+
+    private static byte[] routes(String first, String second) throws IOException {
+        WrittenBook book = new WrittenBook();
+        for (int number = 1; number <= 2; number++) {
+            book.sheet("Table " + number)
+                    .row(number == 1 ? first : second)
+                    .row()
+                    .row("driver", "van", "town", "stops", "amount")
+                    .row("Ann", "red", "Ely", 7 + number, 410 * number)
+                    .row("Bob", "blue", "Ayr", 12 + number, 370 * number);
+        }
+        return book.xlsx();
+    }
+
+    @Test
+    void oneAnswerLeavesOutTheSheetsThatRepeatRowsWithoutTheirAmounts() throws IOException {
+        assertThat(Reading.question(TRIPS, trips(5)).text().english())
+                .contains("'Ann', 'Bob' are also on the sheet 'All'");
+        assertThat(Reading.answered(TRIPS, trips(5), 0).rows())
+                .containsExactly("Ann|red|Ely|7|410", "Ann|red|Rye|3|125", "Bob|blue|Ayr|12|370", "Bob|grey|Wye|5|88");
+    }
+
+    @Test
+    void aSheetWithARowOfItsOwnIsNoExtract() throws IOException {
+        assertThat(Reading.question(TRIPS, trips(6)).text().english())
+                .contains("'Ann'")
+                .doesNotContain("'Bob'");
+    }
+
+    @Test
+    void anEarlierAnswerAboutTheSummaryHolds() throws IOException {
+        Map<String, String> answers = Map.of(TableQuestions.repeats("All").id(), Decisions.LEAVE_OUT);
+
+        assertThat(Reading.of(TRIPS, trips(5), answers).rows()).hasSize(4).allMatch(row -> row.endsWith("|"));
+    }
+
+    @Test
+    void aSheetOfTheOtherDirectionIsNotAddedUnasked() throws IOException {
+        byte[] file = routes("Parcels from Leeds to York", "Parcels from York to Leeds");
+        Question question = Reading.question(TRIPS, file);
+
+        assertThat(question.text().english()).contains("Parcels from York to Leeds");
+        assertThat(Reading.recommended(TRIPS, file).rows()).hasSize(2);
+    }
+
+    @Test
+    void aSheetOfAnotherOriginIsAdded() throws IOException {
+        byte[] file = routes("Parcels from Leeds to York", "Parcels from Hull to York");
+
+        assertThat(Reading.of(TRIPS, file, Map.of()).rows()).hasSize(4);
+    }
+}
