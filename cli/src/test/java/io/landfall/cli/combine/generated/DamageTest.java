@@ -60,7 +60,9 @@ class DamageTest {
                     .flatMap(table -> table.rows().stream())
                     .map(row -> (int) row.line())
                     .toList();
-            if (lines.equals(List.copyOf(file.rows().keySet()))) {
+            // Only a person can leave out a sheet with figures of its own, so a finding about it is no false alarm.
+            if (lines.equals(List.copyOf(file.rows().keySet()))
+                    && !file.habits().contains(Habit.OTHER_DIRECTION)) {
                 rates.add(Long.toString(seed), reading, table -> file.sums(), 1);
             }
         }

@@ -40,13 +40,13 @@ final class GeneratedFile {
         return sheet.habits.stream().allMatch(Habit::isClean);
     }
 
-    /** The dates and figures of the true rows, by the number of their line, from 1. */
+    /** The dates, figures and compared texts of the true rows, by the number of their line, from 1. */
     SortedMap<Integer, Map<Field, Cell>> rows() {
         SortedMap<Integer, Map<Field, Cell>> rows = new TreeMap<>();
         for (Line row : sheet.rows()) {
             Map<Field, Cell> values = new EnumMap<>(Field.class);
             sheet.columns.stream()
-                    .filter(field -> field.isFigure() || field == Field.DATE)
+                    .filter(field -> field.isFigure() || field == Field.DATE || sheet.comparedTexts.contains(field))
                     .forEach(field -> values.put(field, row.value(field)));
             rows.put(sheet.lines.indexOf(row) + 1, values);
         }

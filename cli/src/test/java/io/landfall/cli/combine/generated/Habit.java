@@ -42,12 +42,18 @@ enum Habit {
             UNTIDY,
             kind(Kind.STATEMENT).and(without(DEBIT_AND_CREDIT)).and(Values::hasBothSigns),
             Values::signColumn),
+    MISSING_CODES(
+            30,
+            UNTIDY,
+            kind(Kind.STOCK).and(column(Field.ARTICLE)).and(rows(12)).and(without(NAME_LIKE_TOTAL)),
+            Gaps::missingCodes),
     COMMENTS(15, CLEAN, always(), Values::comments),
 
     // Groups.
     GROUP_COLUMN(60, CLEAN, kind(Kind.STATEMENT).negate().and(rows(6)), Groups::groupColumn),
     TWO_LEVELS(30, CLEAN, with(GROUP_COLUMN).and(rows(12)), Groups::twoLevels),
     GROUP_OF_ONE_ROW(12, CLEAN, with(GROUP_COLUMN).and(rows(12)), Groups::groupOfOneRow),
+    PROVINCES(25, UNTIDY, kind(Kind.CHANNELS, Kind.BUDGET).and(rows(15)).and(without(GROUP_COLUMN)), Gaps::provinces),
     ROW_NUMBERS(15, CLEAN, always(), Values::rowNumbers),
     LABELS_AMONG_NAMES(40, CLEAN, always()),
     SUBTOTALS_ABOVE(25, UNTIDY, with(GROUP_COLUMN).and(without(GROUP_OF_ONE_ROW)), Groups::subtotalsAbove),
@@ -97,12 +103,31 @@ enum Habit {
                     .and(without(SIGN_COLUMN))
                     .and(sheet -> sheet.lines(Line.Role.HEADER).size() == 1),
             Headers::none),
+    ACCOUNT_CARD(
+            60,
+            UNTIDY,
+            with(DEBIT_AND_CREDIT).and(oneHeader()).and(without(GROUP_COLUMN, DAILY_TOTALS, UNLABELLED_TOTAL)),
+            Headers::accountCard),
+    HEADER_ABOVE_WORDS(5, UNTIDY, oneHeader().and(without(YEARS_AS_HEADERS)), Headers::aboveWords),
+    UNITS_IN_CELLS(
+            60,
+            UNTIDY,
+            kind(Kind.CHANNELS, Kind.BUDGET)
+                    .and(oneHeader())
+                    .and(without(ROW_TOTALS, SUMMARY_LINES))
+                    .and(sheet -> !Sums.hasSums(sheet)),
+            Margins::unitsInCells),
     STRAY_BLANK_LINES(8, UNTIDY, always(), Groups::strayBlankLines),
 
     // Around the table.
     TOTAL_AMONG_TITLES(6, UNTIDY, without(NO_HEADER), Margins::totalAmongTitles),
     METADATA(25, CLEAN, without(NO_HEADER), Margins::metadata),
     TITLE(45, CLEAN, without(NO_HEADER), Margins::title),
+    NUMBERS_ABOVE_TITLE(
+            12,
+            UNTIDY,
+            with(TITLE).and(sheet -> sheet.figures().size() > 1).and(without(HEADER_ABOVE_WORDS)),
+            Margins::numbersAboveTitle),
     BLANK_LINES_ABOVE(8, CLEAN, always(), Margins::blankLinesAbove),
     TOTAL_IN_SENTENCE(7, UNTIDY, always(), Margins::totalInSentence),
     NOTES(25, CLEAN, always(), Margins::notes),
@@ -122,6 +147,21 @@ enum Habit {
             with(WORKBOOK)
                     .and(without(VALUES_AS_TEXT, UNROUNDED_SUMS, ROUNDED_TOTAL))
                     .and(Sums::hasSums)),
+    EXTRACT_SHEETS(
+            30,
+            UNTIDY,
+            with(WORKBOOK)
+                    .and(without(VALUES_AS_TEXT))
+                    .and(FurtherSheets::isPlain)
+                    .and(kind(Kind.SALES, Kind.EXPENSES, Kind.STOCK)),
+            FurtherSheets::extracts),
+    OTHER_DIRECTION(
+            40,
+            UNTIDY,
+            with(WORKBOOK)
+                    .and(without(VALUES_AS_TEXT, EXTRACT_SHEETS, TITLE, METADATA))
+                    .and(FurtherSheets::isPlain),
+            FurtherSheets::otherDirection),
 
     // Dates and numbers.
     LOCAL_DATES(65, CLEAN, Spellings::spellsClearDates, Spellings::localDates),
@@ -147,7 +187,9 @@ enum Habit {
     HALF_CONVERTED_DATES(
             15,
             UNTIDY,
-            with(WORKBOOK).and(without(VALUES_AS_TEXT)).and(Spellings::hasEarlyAndLateDays),
+            with(WORKBOOK)
+                    .and(without(VALUES_AS_TEXT, EXTRACT_SHEETS, OTHER_DIRECTION))
+                    .and(Spellings::hasEarlyAndLateDays),
             Spellings::halfConvertedDates),
     NEGATIVES_IN_BRACKETS(15, UNTIDY, Spellings::spellsNegatives, sheet -> sheet.spelling.negativeForm = "(%)"),
     TRAILING_MINUS(
@@ -226,6 +268,10 @@ enum Habit {
 
     private static Predicate<Sheet> column(Field field) {
         return sheet -> sheet.hasColumn(field);
+    }
+
+    private static Predicate<Sheet> oneHeader() {
+        return sheet -> sheet.lines(Line.Role.HEADER).size() == 1;
     }
 
     private static Predicate<Sheet> rows(int min) {

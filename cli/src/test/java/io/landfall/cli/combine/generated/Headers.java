@@ -82,6 +82,50 @@ final class Headers {
         }
     }
 
+    /** Four columns of yes and no have three lines of headers. All other headers are in the first. */
+    static void aboveWords(Sheet sheet) {
+        Line top = sheet.header();
+        Line lowest = new Line(Role.HEADER);
+        List<String> answers = sheet.language.words("yes|no", "да|нет", "ja|nein");
+        for (Field field : List.of(Field.GOODS_CHECKED, Field.GOODS_FILED, Field.PAPERS_CHECKED, Field.PAPERS_FILED)) {
+            sheet.columns.add(field);
+            lowest.put(field, sheet.pick(field.headers(sheet.language)));
+            sheet.rows().forEach(row -> row.put(field, sheet.pick(answers)));
+        }
+        top.put(Field.GOODS_CHECKED, sheet.word("Steps done", "Выполнено", "Erledigt"));
+        sheet.addAfter(top, lowest);
+        sheet.addAfter(
+                top,
+                new Line(Role.HEADER)
+                        .put(Field.GOODS_CHECKED, sheet.word("Goods", "Товары", "Waren"))
+                        .put(Field.PAPERS_CHECKED, sheet.word("Papers", "Бумаги", "Papiere")));
+    }
+
+    /** "Debit" and "Credit" each span an account and an amount, and so do their totals. Only the accounts have a name below. */
+    static void accountCard(Sheet sheet) {
+        Line lower = new Line(Role.HEADER);
+        sheet.addAfter(sheet.header(), lower);
+        addAccount(sheet, lower, Field.DEBIT_ACCOUNT, Field.DEBIT, sheet.word("Debit", "Дебет", "Soll"));
+        addAccount(sheet, lower, Field.CREDIT_ACCOUNT, Field.CREDIT, sheet.word("Credit", "Кредит", "Haben"));
+    }
+
+    private static void addAccount(Sheet sheet, Line lower, Field account, Field amount, String side) {
+        Line upper = sheet.header();
+        sheet.columns.add(sheet.columns.indexOf(amount), account);
+        upper.put(account, side).put(amount, Cell.empty());
+        lower.put(account, sheet.pick(account.headers(sheet.language)));
+        sheet.spans.add(new Sheet.Span(upper, upper, account, amount));
+        sheet.rows()
+                .forEach(row -> row.put(
+                        account, row.value(amount).isEmpty() ? sheet.pick(List.of("60.01", "62.01", "76.09")) : "51"));
+        sheet.comparedTexts.add(account);
+        for (Line total : sheet.lines(Role.TOTAL)) {
+            total.show(account, total.value(amount));
+            total.show(amount, Cell.empty());
+            sheet.spans.add(new Sheet.Span(total, total, account, amount));
+        }
+    }
+
     static void none(Sheet sheet) {
         sheet.lines.remove(sheet.header());
     }

@@ -50,6 +50,30 @@ final class Margins {
         addAbove(sheet, sheet.chance(30) ? List.of(line, subtitle) : List.of(line));
     }
 
+    /** The author's formulas look up columns by the numbers in the first line. Their result, in the last column, has no header. */
+    static void numbersAboveTitle(Sheet sheet) {
+        Line numbers = new Line(Role.NOTE);
+        sheet.figures().forEach(field -> numbers.put(field, BigDecimal.valueOf(sheet.between(2, 30))));
+        sheet.lines.add(0, numbers);
+        sheet.columns.add(Field.UNNAMED);
+        sheet.rows().forEach(row -> row.put(Field.UNNAMED, sheet.pick(Vocabulary.of(Field.GROUP, sheet.language))));
+    }
+
+    /** Each figure has its unit, so that the only bare value is the time in the footer. */
+    static void unitsInCells(Sheet sheet) {
+        List<String> days = sheet.language.words("Mon|Tue|Wed|Thu", "Пн|Вт|Ср|Чт", "Mo|Di|Mi|Do");
+        String unit = sheet.word(" h", " ч", " h");
+        for (Field field : sheet.figures()) {
+            sheet.header().put(field, days.get(sheet.figures().indexOf(field)));
+            for (Line row : sheet.rows()) {
+                int hours = sheet.between(1, 12);
+                row.put(field, BigDecimal.valueOf(hours)).show(field, new Cell.Text(hours + unit));
+            }
+        }
+        sheet.lines.add(new Line(Role.BLANK));
+        sheet.lines.add(sheet.note(sheet.lastDay.plusDays(2) + " 09:15:30"));
+    }
+
     static void blankLinesAbove(Sheet sheet) {
         addAbove(sheet, List.of(new Line(Role.BLANK)));
     }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * A reading compared with the true rows. It is right if it has exactly their lines, and if each true column of dates or
- * figures is one of its columns, under any name. Texts are not compared.
+ * figures is one of its columns, under any name. Texts are compared only where a habit says so.
  *
  * @param faults how the reading differs from the true rows
  * @param doubts what the reading says about itself; any doubt flags any fault
@@ -94,6 +94,6 @@ record Score(List<String> faults, List<String> doubts) {
         if (expected instanceof Cell.Day day) {
             return MIDNIGHT.matcher(actual).replaceFirst("").equals(day.date().toString());
         }
-        return actual.isEmpty();
+        return actual.equals(((Cell.Text) expected).text());
     }
 }

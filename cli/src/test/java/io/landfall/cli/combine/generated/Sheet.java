@@ -21,11 +21,17 @@ final class Sheet {
     final List<Line> lines = new ArrayList<>();
     final List<Span> spans = new ArrayList<>();
     final Set<Habit> habits = EnumSet.noneOf(Habit.class);
+
+    /** The columns of text that a reading must get right too. */
+    final Set<Field> comparedTexts = EnumSet.noneOf(Field.class);
+
+    final List<Sheet> furtherSheets = new ArrayList<>();
     final Spelling spelling;
     final Language language;
     final Kind kind;
     final LocalDate firstDay;
     final LocalDate lastDay;
+    String name;
     Random random;
 
     private final long seed;
@@ -38,6 +44,16 @@ final class Sheet {
         firstDay = LocalDate.of(2025, 1, 1).plusMonths(random.nextInt(18));
         lastDay = firstDay.plusMonths(chance(70) ? 1 : 3).minusDays(1);
         spelling = new Spelling(language.locale());
+        name = language.words("Sheet1", "Лист1", "Tabelle1").get(0);
+    }
+
+    /** Adds an empty sheet with the same columns to its workbook. */
+    Sheet further(String otherName) {
+        Sheet other = new Sheet(seed);
+        other.name = otherName;
+        other.columns.addAll(columns);
+        furtherSheets.add(other);
+        return other;
     }
 
     private static Random random(long seed, String step) {

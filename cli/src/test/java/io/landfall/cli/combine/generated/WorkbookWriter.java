@@ -10,6 +10,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -26,17 +28,20 @@ final class WorkbookWriter {
     private static final int DATE = 14;
 
     private final Sheet sheet;
-    private final List<String> styles = new ArrayList<>(List.of("<xf numFmtId=\"0\" fontId=\"0\"/>"));
-    private final List<String> strings = new ArrayList<>();
+    private final List<String> styles;
+    private final List<String> strings;
 
-    private WorkbookWriter(Sheet sheet) {
+    private WorkbookWriter(Sheet sheet, List<String> styles, List<String> strings) {
         this.sheet = sheet;
+        this.styles = styles;
+        this.strings = strings;
     }
 
     static byte[] write(Sheet sheet) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            new WorkbookWriter(sheet).write(zip);
+            List<String> styles = new ArrayList<>(List.of("<xf numFmtId=\"0\" fontId=\"0\"/>"));
+            new WorkbookWriter(sheet, styles, new ArrayList<>()).write(zip);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -44,21 +49,32 @@ final class WorkbookWriter {
     }
 
     private void write(ZipOutputStream zip) throws IOException {
-        String name = sheet.language.words("Sheet1", "Лист1", "Tabelle1").get(0);
-        put(zip, "[Content_Types].xml", contentTypes());
+        StringBuilder names = new StringBuilder();
+        StringBuilder parts = new StringBuilder();
+        List<Sheet> sheets = new ArrayList<>(List.of(sheet));
+        sheets.addAll(sheet.furtherSheets);
+        for (int number = 1; number <= sheets.size(); number++) {
+            names.append("<sheet name=\"%s\" sheetId=\"%d\" r:id=\"sheet%d\"/>"
+                    .formatted(sheets.get(number - 1).name, number, number));
+            parts.append(relation("sheet" + number, "worksheet", "worksheets/sheet" + number + ".xml"));
+        }
+        put(zip, "[Content_Types].xml", contentTypes(sheets.size()));
         put(zip, "_rels/.rels", relations(relation("officeDocument", "xl/workbook.xml")));
         put(
                 zip,
                 "xl/workbook.xml",
-                "<workbook" + MAIN + " xmlns:r=\"" + RELATIONS + "\"><sheets><sheet name=\"" + name
-                        + "\" sheetId=\"1\" r:id=\"worksheet\"/></sheets></workbook>");
+                "<workbook" + MAIN + " xmlns:r=\"" + RELATIONS + "\"><sheets>" + names + "</sheets></workbook>");
         put(
                 zip,
                 "xl/_rels/workbook.xml.rels",
-                relations(relation("worksheet", "worksheets/sheet1.xml")
-                        + relation("styles", "styles.xml")
-                        + relation("sharedStrings", "sharedStrings.xml")));
-        put(zip, "xl/worksheets/sheet1.xml", "<worksheet" + MAIN + ">" + rows() + merges() + "</worksheet>");
+                relations(parts + relation("styles", "styles.xml") + relation("sharedStrings", "sharedStrings.xml")));
+        for (int number = 1; number <= sheets.size(); number++) {
+            WorkbookWriter each = new WorkbookWriter(sheets.get(number - 1), styles, strings);
+            put(
+                    zip,
+                    "xl/worksheets/sheet" + number + ".xml",
+                    "<worksheet" + MAIN + ">" + each.rows() + each.merges() + "</worksheet>");
+        }
         put(zip, "xl/sharedStrings.xml", "<sst" + MAIN + ">" + String.join("", strings) + "</sst>");
         put(
                 zip,
@@ -141,10 +157,13 @@ final class WorkbookWriter {
         return known.indexOf(entry);
     }
 
-    private static String contentTypes() {
+    private static String contentTypes(int sheets) {
+        String worksheets = IntStream.rangeClosed(1, sheets)
+                .mapToObj(number -> contentType("worksheets/sheet" + number, "worksheet"))
+                .collect(Collectors.joining());
         return "<Types xmlns=\"http://schemas.openxmlformats.org/package/2006/content-types\">"
                 + "<Default Extension=\"rels\" ContentType=\"application/vnd.openxmlformats-package.relationships+xml\"/>"
-                + contentType("workbook", "sheet.main") + contentType("worksheets/sheet1", "worksheet")
+                + contentType("workbook", "sheet.main") + worksheets
                 + contentType("styles", "styles") + contentType("sharedStrings", "sharedStrings") + "</Types>";
     }
 
@@ -159,7 +178,11 @@ final class WorkbookWriter {
     }
 
     private static String relation(String type, String target) {
-        return "<Relationship Id=\"" + type + "\" Type=\"" + RELATIONS + "/" + type + "\" Target=\"" + target + "\"/>";
+        return relation(type, type, target);
+    }
+
+    private static String relation(String id, String type, String target) {
+        return "<Relationship Id=\"" + id + "\" Type=\"" + RELATIONS + "/" + type + "\" Target=\"" + target + "\"/>";
     }
 
     private static void put(ZipOutputStream zip, String name, String xml) throws IOException {
