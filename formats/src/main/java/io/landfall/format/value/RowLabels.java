@@ -4,6 +4,7 @@ import io.landfall.format.record.Row;
 import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.BitSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** What the first text of a line says about it, beside a {@link TotalLabel}. The tests for every row are cheap for ordinary texts. */
@@ -14,6 +15,7 @@ public final class RowLabels {
     private static final BitSet INITIALS_OF_PARTS = initials(PARTS);
     private static final List<String> STATISTICS = beginnings(Meaning.STATISTIC);
     private static final BitSet INITIALS_OF_STATISTICS = initials(STATISTICS);
+    private static final Pattern COUNT = Pattern.compile("(?<!\\d[.,]?)\\d{1,3}(?![.,]?\\d)");
     private static final int MIN_CAPITALS = 4;
     private static final int MAX_WORDS = 6;
 
@@ -75,6 +77,18 @@ public final class RowLabels {
     public static boolean mentionsStatistic(String label) {
         return Vocabulary.occursIn(Meaning.STATISTIC, label)
                 && (label.contains("%") || Vocabulary.wordsOf(label).split(" ", -1).length <= MAX_WORDS);
+    }
+
+    /** Whether a text says that only the largest rows are listed, as "Top 5" does. */
+    public static boolean namesARanking(String text) {
+        boolean hasCount = COUNT.matcher(text).find() || Vocabulary.occursIn(Meaning.NUMERAL, text);
+        return Vocabulary.occursIn(Meaning.RANKED, text)
+                || (hasCount && Vocabulary.occursIn(Meaning.RANKED_WITH_COUNT, text));
+    }
+
+    /** Whether a label stands for the rows that are not listed, as "Others" does. */
+    public static boolean namesTheRest(String label) {
+        return Vocabulary.starts(Meaning.REST, label);
     }
 
     /** Whether the word of a total stands apart, as in "Total: all goods" and "North, total", and not as in a name. */

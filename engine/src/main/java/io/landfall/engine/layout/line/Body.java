@@ -216,6 +216,17 @@ final class Body {
         return row(line).texts().stream().findFirst().orElse("");
     }
 
+    /** The texts of such a line that are neither numbers nor times. */
+    Stream<String> words(Line line) {
+        return wordsOf(row(line));
+    }
+
+    static Stream<String> wordsOf(Row row) {
+        return IntStream.range(0, row.size())
+                .filter(field -> CellKind.of(row, field) == CellKind.TEXT)
+                .mapToObj(row::text);
+    }
+
     List<Line> where(Predicate<Line> test) {
         return lines.stream().filter(test).toList();
     }

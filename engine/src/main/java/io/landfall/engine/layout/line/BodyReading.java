@@ -71,8 +71,10 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         });
         Set<Line> given = Set.copyOf(body.where(line -> line.isFixed));
         LineDoubts doubts = new LineDoubts(body, decisions);
-        List<Sum> sums = decide(body, doubts, decisions);
-        List<Breakdown> breakdowns = doubts.settle(sums);
+        settleExtent(body, doubts, decisions);
+        Evidence evidence = new Evidence(body);
+        List<Sum> sums = decide(body, evidence, doubts, decisions);
+        List<Breakdown> breakdowns = doubts.settle(sums, evidence.wider());
         StatedSums stated = new StatedSums(body, sums, decisions);
         if (!sampled) {
             stated.settle();
@@ -132,7 +134,8 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         return !body.lines.isEmpty() && body.frame.rows().stream().anyMatch(Row::isOfSheet);
     }
 
-    private static List<Sum> decide(Body body, LineDoubts doubts, Decisions decisions) throws IOException {
+    /** Asks whether the lines are one table at all. */
+    private static void settleExtent(Body body, LineDoubts doubts, Decisions decisions) throws IOException {
         if (body.shape.kinds().equals(List.of(CellKind.TEXT))) {
             Optional<String> unsplit = UnsplitLines.among(
                     body.frame.below().stream().map(row -> row.text(0)).toList());
@@ -140,8 +143,12 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
                 decisions.confirms(LineQuestions.unsplit(body.frame.scope(), unsplit.get()));
             }
         }
+        Places.confirmStandIns(body);
         doubts.settleSecondTable();
-        Evidence evidence = new Evidence(body);
+    }
+
+    private static List<Sum> decide(Body body, Evidence evidence, LineDoubts doubts, Decisions decisions)
+            throws IOException {
         List<Sum> sums = evidence.read();
         if (takesAllUsualLines(body, sums)) {
             sums = evidence.read();
@@ -186,8 +193,10 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
 
     /** Says once that a row with the label of a total is stored. */
     private static void noteKeptTotal(Body body, Decisions decisions) throws IOException {
-        List<Line> kept =
-                body.where(line -> line.isRow() && !line.isFixed && line.has(Sign.TOTAL_WORD) && line.has(Sign.VALUES));
+        List<Line> kept = body.where(line -> line.isRow()
+                && !line.isFixed
+                && line.hasAny(Sign.TOTAL_WORD, Sign.CALLED_TOTAL)
+                && line.has(Sign.VALUES));
         if (!kept.isEmpty() && !decisions.policy().neverWaits()) {
             body.fetch(kept.subList(0, 1));
             Row row = body.row(kept.get(0));
@@ -212,7 +221,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
     private static Kind kind(Line line) {
         return switch (line.role) {
             case SUM ->
-                line.hasAny(Sign.STATISTIC_WORD, Sign.DIFFERENCE)
+                line.hasAny(Sign.STATISTIC_WORD, Sign.DIFFERENCE, Sign.SHARE)
                                 || (!line.isProven && line.hasAny(Sign.BESIDE_STATISTIC, Sign.BELOW_STATISTIC))
                         ? Kind.FOOTER
                         : Kind.SUBTOTAL;

@@ -25,6 +25,7 @@ final class CellSigns {
     private final Frame frame;
     private final RowShape shape;
     private final CellNumbers numbers;
+    private final ColumnTexts texts;
     private final List<Row> examples;
     private final CellKind[] kinds;
     private final int[] naming;
@@ -47,6 +48,7 @@ final class CellSigns {
         this.shape = shape;
         this.examples = RowShape.spread(frame.below());
         this.numbers = new CellNumbers(examples);
+        this.texts = new ColumnTexts(examples, shape);
         this.kinds = shape.kinds().toArray(CellKind[]::new);
         this.naming = shape.identifying().stream().mapToInt(field -> field).toArray();
         this.lastNamed = IntStream.range(0, kinds.length)
@@ -77,6 +79,7 @@ final class CellSigns {
         line.set(Sign.STATISTIC_WORD, RowLabels.isStatistic(text));
         if (label >= 0) {
             readLabel(row.text(label), line);
+            line.label = row.text(label).hashCode();
         }
         // A group may be named by a number, such as a size or a year.
         boolean isName = filled == 1
@@ -254,6 +257,22 @@ final class CellSigns {
                 .allMatch(field -> row.text(field).equals(neighbour.text(field)));
     }
 
+    /** Whether a record has several names, and one word for all of its values. The line gets that word. */
+    private boolean readStandIn(Row row, Line line) {
+        List<String> written = IntStream.range(0, kinds.length)
+                .filter(field -> kinds[field] == CellKind.NUMBER && CellKind.amongFigures(row, field) == CellKind.TEXT)
+                .mapToObj(row::text)
+                .distinct()
+                .toList();
+        List<String> names = IntStream.of(naming)
+                .filter(field -> Remarks.identifies(row, field))
+                .mapToObj(row::text)
+                .toList();
+        line.word = written.hashCode();
+        line.allNames = names.hashCode();
+        return written.size() == 1 && names.size() > 1 && !line.isLabelled();
+    }
+
     private void readOddities(Row row, String text, Line line) {
         boolean hasValues = line.has(Sign.VALUES);
         boolean isFull = filled >= shape.used();
@@ -278,12 +297,14 @@ final class CellSigns {
                 line.has(Sign.NAMED) && (isFull || !(isMarked || (words > 0 && (isShort || words >= values)))));
         line.set(Sign.MARKS, !hasValues && marks > 0 && !isMarked);
         line.set(Sign.WORDS, words > 0 && words >= values);
+        line.set(Sign.STAND_IN, words > 0 && !isMarked && !isShort && readStandIn(row, line));
         line.set(Sign.SHORT, isShort);
         line.set(Sign.STRAY, isShort && !hasValues && !row.isBlank(0));
         line.set(Sign.COMMENT, isShort && mayBeRemark && text.startsWith("#"));
         line.set(Sign.SPARSE, filled <= 2 && shape.used() > 3);
         line.set(Sign.ZEROS, line.has(Sign.NO_NAME) && row.texts().stream().allMatch("0"::equals));
         if (!hasValues) {
+            line.set(Sign.FITS_COLUMN, filled == 1 && texts.fit(text, firstFilled(row)));
             line.set(Sign.LONE, filled == 1);
             line.set(Sign.LONE_OF_MANY, filled == 1 && hasTypes && (shape.used() > 3 || naming.length > 1));
             line.set(Sign.LONE_OF_FEW, filled == 1 && !isShort && (!hasTypes || shape.used() < 3));

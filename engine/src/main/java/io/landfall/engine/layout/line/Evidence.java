@@ -5,6 +5,7 @@ import io.landfall.engine.layout.sum.Clues;
 import io.landfall.engine.layout.sum.Figures;
 import io.landfall.engine.layout.sum.Sum;
 import io.landfall.engine.layout.sum.SumFinder;
+import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
@@ -22,6 +23,10 @@ final class Evidence implements Clues {
             Sign.BELOW_SUM,
             Sign.BELOW_TOTAL,
             Sign.DERIVED,
+            Sign.SHARE,
+            Sign.TAX,
+            Sign.WIDER,
+            Sign.BESIDE_RANKING,
             Sign.EXTREME,
             Sign.NOT_DERIVED,
             Sign.BELOW_STATISTIC,
@@ -38,8 +43,10 @@ final class Evidence implements Clues {
     private final List<Line> lines;
     private final boolean hasOnlyRows;
     private final BitSet ignored = new BitSet();
+    private final BitSet noCopies = new BitSet();
     private final boolean areNamelessRare;
     private double[] hints = new double[0];
+    private List<WiderLines.Total> wider = List.of();
 
     Evidence(Body body) {
         this.body = body;
@@ -74,6 +81,11 @@ final class Evidence implements Clues {
     }
 
     @Override
+    public boolean isNoCopy(int index) {
+        return noCopies.get(index);
+    }
+
+    @Override
     public boolean mayMove(int index) {
         return lines.get(index).isLabelled() || lines.get(index).hasAny(Sign.LACKS_NAMES, Sign.BOLD, Sign.OWN_COLUMNS);
     }
@@ -87,8 +99,14 @@ final class Evidence implements Clues {
     }
 
     /** Finds the best reading under the roles that are fixed by now. Returns the sums that the arithmetic has found. */
-    List<Sum> read() {
+    List<Sum> read() throws IOException {
         List<Sum> sums = weigh();
+        if (CommonLabels.excuse(body, sums)) {
+            sums = weigh();
+        }
+        if (sums.isEmpty() && !hasOnlyRows && Interleaving.sign(body)) {
+            sums = weigh();
+        }
         if (MissingNames.excuse(body)) {
             sums = weigh();
         }
@@ -97,27 +115,44 @@ final class Evidence implements Clues {
                 && !isIgnored(line.index)
                 && body.hasAmount(line)
                 && (line.role == Role.NOTE
-                        || line.hasAny(Sign.STATISTIC_WORD, Sign.BESIDE_STATISTIC, Sign.BELOW_STATISTIC)));
+                        || line.hasAny(Sign.STATISTIC_WORD, Sign.BESIDE_STATISTIC, Sign.BELOW_STATISTIC, Sign.SHARE)));
         // Such figures may have hidden a total.
         others.forEach(line -> ignored.set(line.index));
-        return others.isEmpty() ? sums : weigh();
+        sums = others.isEmpty() ? sums : weigh();
+        wider = WiderLines.sign(body, sums);
+        if (!wider.isEmpty()) {
+            Grammar.read(lines);
+        }
+        return sums;
+    }
+
+    /** The lines of the last reading that may include more than the table lists. */
+    List<WiderLines.Total> wider() {
+        return wider;
     }
 
     private List<Sum> weigh() {
         hints = new double[lines.size()];
+        noCopies.clear();
         for (Line line : lines) {
             OF_READING.forEach(sign -> line.set(sign, false));
             line.evidence = 0;
             line.isProven = false;
             line.isExact = false;
             boolean isRow = line.isFixed
-                    || line.hasAny(Sign.ABOVE_ITS_PART, Sign.STATISTIC_WORD)
+                    || line.hasAny(Sign.ABOVE_ITS_PART, Sign.STATISTIC_WORD, Sign.INTERLEAVED)
                     || (hasOnlyRows && line.isUsual());
             hints[line.index] = isRow ? Double.NEGATIVE_INFINITY : line.odds(Role.SUM) - PRIOR;
         }
         List<Sum> sums = SumFinder.find(body.figures, this);
+        BitSet twins = Twins.among(body, sums);
+        if (!twins.isEmpty()) {
+            noCopies.or(twins);
+            sums = SumFinder.find(body.figures, this);
+        }
         sums.forEach(this::signSum);
         Statistics.signFigures(body);
+        Shares.sign(body, sums);
         sums.forEach(this::signParts);
         signSizes(line -> line.isLabelled() || line.hasAny(Sign.LACKS_NAMES, Sign.ABOVE_ORDER));
         signBelowSums(sums);
@@ -136,7 +171,8 @@ final class Evidence implements Clues {
                 && sum.parts().cardinality() > 1) {
             sum.parts().stream()
                     .mapToObj(part -> lines.get(sum.first() + part))
-                    .filter(part -> !part.isProven && !part.hasAny(Sign.LACKS_NAMES, Sign.PARENT, Sign.TOTAL_WORD))
+                    .filter(part -> !part.isProven
+                            && !part.hasAny(Sign.LACKS_NAMES, Sign.PARENT, Sign.TOTAL_WORD, Sign.SHARE, Sign.TAX))
                     .forEach(part -> part.set(Sign.PART, true));
         }
     }
@@ -175,7 +211,8 @@ final class Evidence implements Clues {
     /** A line that only looks like a sum is compared with the usual rows directly above it, and below it. */
     private void signSizes(Predicate<Line> looksLikeASum) {
         for (Line line : body.where(line -> !line.isProven && !line.isFixed && looksLikeASum.test(line))) {
-            if (!line.hasAny(Sign.STATISTIC_WORD, Sign.BESIDE_STATISTIC) && body.hasAmount(line)) {
+            if (!line.hasAny(Sign.STATISTIC_WORD, Sign.BESIDE_STATISTIC, Sign.SHARE, Sign.INTERLEAVED)
+                    && body.hasAmount(line)) {
                 boolean isLarge = outweighs(line, -1) || outweighs(line, 1);
                 boolean isSetApart = line.hasAny(Sign.BOLD, Sign.PARENT, Sign.APART_AT_END, Sign.ABOVE_ORDER)
                         || (areNamelessRare && line.has(Sign.NO_NAME) && line.has(Sign.SPARSE));

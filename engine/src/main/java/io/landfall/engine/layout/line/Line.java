@@ -22,6 +22,15 @@ final class Line {
     /** Equal for lines whose last identifying cell is equal. */
     int name;
 
+    /** Equal for lines with the same label of a total. */
+    int label;
+
+    /** Equal for lines with the same word in place of their values. */
+    int word;
+
+    /** Equal for such lines if all of their identifying cells are. */
+    int allNames;
+
     /** Its level in the outline, and its indent. */
     int depth;
 

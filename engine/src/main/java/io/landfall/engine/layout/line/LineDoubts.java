@@ -59,6 +59,11 @@ final class LineDoubts {
         return line.margin > CLEAR_ROW && line.margin < CLEAR;
     }
 
+    /** Whether the signs that a row has so far raise a question. */
+    static boolean isAskedAbout(Line row) {
+        return !row.isLabelled() && isDoubtful(row) && ofRow(row) != null;
+    }
+
     /** Other names above further figures may begin another table. One answer holds for the file. */
     void settleSecondTable() throws IOException {
         List<Line> lines = body.lines;
@@ -71,7 +76,7 @@ final class LineDoubts {
             Line line = lines.get(at);
             if (line.has(Sign.NO_VALUES)
                     && !line.isFixed
-                    && !line.hasAny(Sign.LONE, Sign.NOTE_MARK, Sign.MARKS, Sign.NO_NAME, Sign.CAPTIONS)
+                    && !line.hasAny(Sign.LONE, Sign.NOTE_MARK, Sign.MARKS, Sign.NO_NAME, Sign.CAPTIONS, Sign.STAND_IN)
                     && isApart(start(line))) {
                 candidates.addAll(List.of(line, lines.get(at + 1)));
             }
@@ -133,7 +138,7 @@ final class LineDoubts {
     }
 
     /** Settles all other lines. Returns the amounts that still count several times. */
-    List<Breakdown> settle(List<Sum> sums) throws IOException {
+    List<Breakdown> settle(List<Sum> sums, List<WiderLines.Total> wider) throws IOException {
         List<Breakdown> breakdowns = new ArrayList<>(Breakdown.in(body, sums));
         boolean isFlatOutline = isFlatOutline(sums);
         hasOutline = body.lines.stream().anyMatch(line -> line.has(Sign.OUTLINED) && line.margin >= CLEAR);
@@ -157,9 +162,18 @@ final class LineDoubts {
         }
         for (Map.Entry<Lines, List<Line>> topic : topics.entrySet()) {
             topic.getValue().sort(Comparator.comparingInt(line -> line.index));
-            settle(topic.getKey(), topic.getValue());
+            if (topic.getKey() == Lines.UNPROVEN
+                    && sums.stream().allMatch(sum -> body.lines.get(sum.line()).isRow())) {
+                // The sums that such a line would include have turned out to be rows.
+                topic.getValue().forEach(line -> line.role = Role.ROW);
+            } else {
+                settle(topic.getKey(), topic.getValue());
+            }
         }
-        breakdowns.addAll(settleUnprovenTotals(sums));
+        wider.stream()
+                .filter(total -> total.bound().overlapsIn(total.line().index))
+                .forEach(total -> breakdowns.add(
+                        Breakdown.of(body, total.line(), total.bound().sums())));
         breakdowns.removeIf(breakdown -> breakdown.total().isRow());
         List<Line> shorter = breakdowns.stream()
                 .flatMap(each -> each.shorter().stream())
@@ -174,33 +188,16 @@ final class LineDoubts {
     }
 
     /**
-     * A large row without a group has the same numbers as such a total, so an answer holds only for these labels. That row is the
-     * likelier one, except beside a ranking. Returns the totals that are too small for all their lists together.
+     * A large row without a group has the same numbers as a total of more than the table lists, so an answer holds only for these labels.
+     * That row is the likelier one, except beside a ranking.
      */
-    private List<Breakdown> settleUnprovenTotals(List<Sum> sums) throws IOException {
-        UnprovenTotals.Found found = UnprovenTotals.in(body, sums);
-        if (found.totals().isEmpty()) {
-            return List.of();
-        }
-        List<Line> totals = found.totals().stream()
-                .map(UnprovenTotals.Total::line)
-                .distinct()
-                .sorted(Comparator.comparingInt(line -> line.index))
-                .toList();
-        Stream<String> labels = totals.stream().map(body::row).flatMap(Rankings::texts);
+    private Question aboutWider(List<Line> lines) throws IOException {
         String scope = Decisions.scope(
-                Stream.concat(Stream.of(body.frame.scope()), labels).toList());
+                Stream.concat(Stream.of(body.frame.scope()), lines.stream().flatMap(body::words))
+                        .toList());
         // With "keep" first, a draft sees these lines.
-        Question question = LineQuestions.leaveOut(Lines.UNPROVEN, scope, body.named(totals), Advice.KEEP);
-        if (!decisions.confirms(found.isRanking() ? question.withoutRecommendation() : question)) {
-
-            return List.of();
-        }
-        totals.forEach(line -> line.fix(Role.NOTE));
-        return found.totals().stream()
-                .filter(total -> total.section().overlapsIn(total.line()))
-                .map(total -> Breakdown.of(body, total.line(), total.section().sums()))
-                .toList();
+        Question question = LineQuestions.leaveOut(Lines.UNPROVEN, scope, body.named(lines), Advice.KEEP);
+        return lines.get(0).has(Sign.BESIDE_RANKING) ? question.withoutRecommendation() : question;
     }
 
     /** Releases 1.1 and 1.2 left out such groups of a sheet under every contract. */
@@ -220,7 +217,7 @@ final class LineDoubts {
 
     private void settle(Lines topic, List<Line> lines) throws IOException {
         boolean areRows = topic == Lines.NAMES || topic == Lines.HIGHLIGHTED || topic == Lines.WHOLE;
-        Question question = question(topic, lines, !areRows);
+        Question question = topic == Lines.UNPROVEN ? aboutWider(lines) : question(topic, lines, !areRows);
         if (topic == Lines.SUMS && MissingNames.mayBeRows(body, lines)) {
             question = question.withoutRecommendation();
         }
@@ -236,7 +233,7 @@ final class LineDoubts {
                 || (given.isEmpty() && decisions.confirms(question));
         for (Line line : lines) {
 
-            if (!leavesOut || line.isRow()) {
+            if (!leavesOut || line.isRow() || line.has(Sign.WIDER)) {
                 line.fix(leavesOut ? Role.NOTE : Role.ROW);
             } else {
                 line.isFixed = given.isPresent() || !isClear;
@@ -247,7 +244,8 @@ final class LineDoubts {
     /** Figures are left out unasked only if they are proven. A group among proven ones is asked about if its sum is wrong. */
     private boolean isClear(Line line) {
         boolean isChecked = line.has(Sign.LIKE_SUMS) && line.hasAny(Sign.BOLD, Sign.PARENT) && hasOutline;
-        return isChecked || (!isDoubtful(line) && (line.isProven || line.has(Sign.NO_VALUES)));
+        return (isChecked && !line.has(Sign.WIDER))
+                || (!isDoubtful(line) && (line.isProven || line.hasAny(Sign.NO_VALUES, Sign.TAX)));
     }
 
     private Question question(Lines topic, List<Line> lines, boolean recommendsLeavingOut) throws IOException {
@@ -259,6 +257,9 @@ final class LineDoubts {
     private Optional<Lines> topic(Line line) {
         if (line.isFixed) {
             return Optional.empty();
+        }
+        if (line.has(Sign.WIDER) && line.margin > CLEAR_ROW) {
+            return Optional.ofNullable(ofLabelledRow(line)).or(() -> Optional.of(Lines.UNPROVEN));
         }
         return Optional.ofNullable(
                 switch (line.role) {
@@ -286,6 +287,9 @@ final class LineDoubts {
     }
 
     private @Nullable Lines ofSum(Line line) {
+        if (line.has(Sign.INTERLEAVED)) {
+            return Lines.SUMS;
+        }
         if (line.isLabelled()) {
             return line.has(Sign.OWN_NAMES) && decisions.policy().neverWaits() ? Lines.SUMS : null;
         }
@@ -296,7 +300,7 @@ final class LineDoubts {
                 && (line.has(Sign.STATISTIC_WORD) || !decisions.policy().doubtsUnlabelledSums())) {
             return null;
         }
-        if (line.has(Sign.STATISTIC_WORD) || line.hasAny(Sign.BESIDE_STATISTIC, Sign.BELOW_STATISTIC)) {
+        if (line.has(Sign.STATISTIC_WORD) || line.hasAny(Sign.BESIDE_STATISTIC, Sign.BELOW_STATISTIC, Sign.SHARE)) {
             return Lines.BLOCK;
         }
         if (line.hasAny(Sign.BOLD, Sign.PARENT, Sign.OUTLINED)) {

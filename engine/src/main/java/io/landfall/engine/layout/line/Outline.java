@@ -89,7 +89,7 @@ final class Outline {
         }
         boolean isMarked = line.has(Sign.PARENT) || (line.hasAny(Sign.BOLD, Sign.LACKS_NAMES) && !sums.isEmpty());
         return line.role == Role.SUM
-                && !line.hasAny(Sign.TOTAL_WORD, Sign.STATISTIC_WORD, Sign.NO_NAME)
+                && !line.hasAny(Sign.TOTAL_WORD, Sign.STATISTIC_WORD, Sign.NO_NAME, Sign.SHARE, Sign.INTERLEAVED)
                 && (line.isProven ? sums.containsKey(line.index) : isMarked);
     }
 

@@ -6,9 +6,12 @@ import io.landfall.engine.layout.sum.Clues;
 import io.landfall.engine.layout.sum.Figures;
 import io.landfall.format.value.RowLabels;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Gives each line the signs of its place among the others. They do not depend on any reading, and are given once. */
@@ -17,6 +20,9 @@ final class Places {
     static final int MAX_LAST_BLOCK = 4;
 
     private static final int EXAMPLES_OF_CASE = 20;
+
+    /** The share of a figure that its parts must have, to stand for it. */
+    private static final double COMPLETE = 0.98;
 
     private final Body body;
     private final List<Line> lines;
@@ -37,6 +43,7 @@ final class Places {
         places.signEnds();
         places.signBelowTable();
         places.signLastNotes();
+        places.confirmLastRows();
     }
 
     /** What most lines lack sets none of them apart. */
@@ -72,8 +79,9 @@ final class Places {
                 .filter(line -> line.has(Sign.LONE))
                 .count();
         boolean areLone = 20 * lone > 9L * (lastUsual + 1) && all > 2 * body.count(Sign.NOTE_MARK) + 4;
+        boolean areValuesBold = lines.stream().allMatch(line -> line.has(Sign.BOLD) || !line.has(Sign.VALUES));
         for (Line line : lines) {
-            line.set(Sign.BOLD, line.has(Sign.BOLD) && !areBold);
+            line.set(Sign.BOLD, line.has(Sign.BOLD) && !areBold && !(areValuesBold && line.has(Sign.VALUES)));
             line.set(Sign.AFTER_GAP, line.has(Sign.AFTER_GAP) && !(areSpaced && line.index <= lastUsual));
             line.set(Sign.CAPITALS, line.has(Sign.CAPITALS) && !areCapitals);
             line.set(Sign.COMMON, areLone && line.has(Sign.LONE) && line.index < lastUsual);
@@ -90,7 +98,7 @@ final class Places {
 
     private void compareWithNeighbours(Line line) {
         Line below = lines.get(Math.min(lines.size() - 1, line.index + 1));
-        line.set(Sign.PARENT, below.depth > line.depth);
+        line.set(Sign.PARENT, below.depth > line.depth && (line.has(Sign.NO_VALUES) || hasDeeperValues(line)));
         boolean isBoldParent = line.has(Sign.PARENT) && line.has(Sign.BOLD);
         line.set(
                 Sign.OWN_COLUMNS,
@@ -102,12 +110,37 @@ final class Places {
             // Such heads are alike whatever cells they fill.
             line.look = List.of(line.depth, line.has(Sign.VALUES)).hashCode();
         }
-        if (below != line && below.namesPart && below.has(Sign.VALUES)) {
+        if (below != line && below.namesPart && (below.has(Sign.VALUES) || hasIncompleteParts(line))) {
             line.set(Sign.ABOVE_ITS_PART, line.isUsual() && !line.has(Sign.BOLD));
         }
         if (line.has(Sign.NO_VALUES)) {
             compareWords(line, lines.get(Math.max(0, line.index - 1)), below);
         }
+    }
+
+    /** Some programs indent headings further than items. The last item of a group is then no parent of the next heading. */
+    private boolean hasDeeperValues(Line line) {
+        return lines.subList(line.index + 1, lines.size()).stream()
+                .filter(below -> below.has(Sign.VALUES))
+                .findFirst()
+                .filter(below -> below.depth > line.depth)
+                .isPresent();
+    }
+
+    /** Whether the parts below a line fall short of it in a column in which one of them is empty. They can't take its place. */
+    private boolean hasIncompleteParts(Line line) {
+        List<Line> parts = lines.subList(line.index + 2, lines.size()).stream()
+                .takeWhile(part -> part.depth > line.depth)
+                .filter(body::hasAmount)
+                .toList();
+        return IntStream.range(0, figures.columns()).anyMatch(column -> {
+            double[] values = parts.stream()
+                    .mapToDouble(part -> figures.value(part.index, column))
+                    .filter(Double::isFinite)
+                    .toArray();
+            return values.length < parts.size()
+                    && DoubleStream.of(values).sum() < COMPLETE * figures.value(line.index, column);
+        });
     }
 
     private boolean shareAColumn(Line one, Line other) {
@@ -217,6 +250,41 @@ final class Places {
                 && last.has(Sign.PROSE)
                 && body.holds(last)
                 && !Remarks.isNumberedItem(body.row(last), body.frame);
+    }
+
+    /** A word stands for a value if other items have it too, or if its line is directly between rows. Otherwise it may name a column. */
+    static void confirmStandIns(Body body) {
+        List<Line> lines = body.lines;
+        List<Line> candidates = body.where(line -> line.has(Sign.STAND_IN));
+        Map<Integer, Set<Integer>> namesByWord = new HashMap<>();
+        candidates.forEach(line ->
+                namesByWord.computeIfAbsent(line.word, any -> new HashSet<>()).add(line.allNames));
+        int lastUsual = new Places(body).lastIndexOf(Line::isUsual);
+        for (Line line : candidates) {
+            Line above = lines.get(Math.max(0, line.index - 1));
+            boolean isAmongRows = line.index < lastUsual
+                    && !line.hasAny(Sign.AT_START, Sign.AFTER_GAP)
+                    && (above.isUsual() || above.has(Sign.STAND_IN));
+            line.set(
+                    Sign.STAND_IN,
+                    isAmongRows || namesByWord.getOrDefault(line.word, Set.of()).size() > 1);
+            line.set(Sign.NAMED, line.has(Sign.NAMED) || (line.has(Sign.STAND_IN) && !line.has(Sign.LACKS_NAMES)));
+        }
+    }
+
+    /** Lone texts go on with their column only directly below the last row, and up to a gap, a marked note or the end. */
+    private void confirmLastRows() {
+        int from = lastIndexOf(line -> line.has(Sign.VALUES) && !line.hasAny(Sign.BELOW_TABLE, Sign.NOTE_MARK)) + 1;
+        int to = from;
+        while (to < lines.size() && !lines.get(to).hasAny(Sign.AFTER_GAP, Sign.NOTE_MARK, Sign.BOLD, Sign.BANNER)) {
+            to++;
+        }
+        List<Line> last = lines.subList(from, to);
+        List<Line> fitting =
+                last.stream().filter(line -> line.has(Sign.FITS_COLUMN)).toList();
+        boolean goOn = from > 0 && lines.get(from - 1).isUsual() && 2 * fitting.size() >= last.size();
+        lines.forEach(line -> line.set(Sign.FITS_COLUMN, false));
+        fitting.forEach(line -> line.set(Sign.FITS_COLUMN, goOn));
     }
 
     private boolean hasNumber(int line) {

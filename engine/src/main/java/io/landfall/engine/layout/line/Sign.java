@@ -20,6 +20,8 @@ enum Sign {
     MARKS(0, -3, -3),
     /** Words in place of values. */
     WORDS(0, 1, 1.2),
+    /** One such word, as "on request", beside the names of a row. */
+    STAND_IN(0, -2, -2),
     /** As many cells as a row. */
     FULL(0, -3, -3),
     /** Most of the cells that say what a row is about. */
@@ -34,6 +36,8 @@ enum Sign {
     LONE_OF_MANY(0, 1.2, 1),
     /** In a table of two columns or of texts, a lone text is a usual row. */
     LONE_OF_FEW(0, -2, -0.7),
+    /** A lone text below the last row that is like those of its column, as a row is whose other cells are yet to be filled. */
+    FITS_COLUMN(0, -2, -3),
     /** A line of a text with fewer fields than the table. */
     SHORT(0, 1, 0.5),
     /** Such a line directly between rows, which may be a damaged row. */
@@ -48,6 +52,8 @@ enum Sign {
     TOTAL_WORD(5.5, 0, 0),
     /** As in "North total" and "Total Energy Ltd". */
     TOTAL_AMONG_WORDS(1.8, 0, 0),
+    /** It has the word of a total as a name, which many rows have. */
+    CALLED_TOTAL(0, 0, 0),
     /** It has a word of totals, and yet the other cells of a row. */
     OWN_NAMES(-3.1, 0, 0),
     /** That label has a legal form, or a word that names often have: "Lump sum". */
@@ -94,6 +100,8 @@ enum Sign {
     /** The first line above rows in alphabetical order, with figures amid or above theirs, as a country above its regions. */
     ABOVE_ORDER(3, 0, 0),
     BESIDE_STATISTIC(2, 0, 0),
+    /** A statistic or the line above it, if both have only a label where the rows have several names. */
+    ONLY_A_LABEL(3.2, 0, 0),
     /** One of a few last lines, below a figure that is derived from the rows. */
     BELOW_STATISTIC(4, 0, 0),
 
@@ -109,6 +117,16 @@ enum Sign {
     PART(-2.5, 0, -2),
     /** It has a mean, a median, a deviation, a count or a change of the rows. */
     DERIVED(2.5, 0, 0),
+    /** It stands below a sum, and has the share that some parts have in it, or that the sum has in the total. */
+    SHARE(6, 0, 0),
+    /** It stands below the last total, and has a tax on that at a usual rate, or the amount with that tax. */
+    TAX(0, 0, 10),
+    /** It has the sums of the lines that stand at its place in other blocks, as a country's 2024 has those of its regions' 2024. */
+    INTERLEAVED(5, 0, 0),
+    /** It stands beside a sum, and is large enough to include that and more. Alone, this makes a row doubtful. */
+    WIDER(3.2, 0, 0),
+    /** That sum is of a ranking, whose other rows are smaller. */
+    BESIDE_RANKING(0.4, 0, 0),
     /** It has their least or greatest values, as any row may. */
     EXTREME(0.6, 0, 0),
     NOT_DERIVED(-1, 0, 0),

@@ -121,7 +121,7 @@ final class StatedSums {
                     && !hasOtherFigures
                     && (body.hasAmount(line)
                             || (line.index > 0 && body.lines.get(line.index - 1).isRow()))
-                    && !line.hasAny(Sign.STATISTIC_WORD, Sign.DIFFERENCE)
+                    && !line.hasAny(Sign.STATISTIC_WORD, Sign.DIFFERENCE, Sign.SHARE, Sign.TAX, Sign.INTERLEAVED)
                     && (line.isProven || !line.hasAny(Sign.BESIDE_STATISTIC, Sign.BELOW_STATISTIC))) {
                 stated.add(line);
             }

@@ -1,6 +1,8 @@
 package io.landfall.engine.layout.line;
 
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.sum.Figures;
+import io.landfall.format.record.Row;
 import io.landfall.format.value.RowLabels;
 import java.math.BigDecimal;
 import java.util.List;
@@ -39,6 +41,39 @@ final class Statistics {
         }
         body.where(line -> line.has(Sign.STATISTIC_WORD) && line.has(Sign.VALUES))
                 .forEach(line -> signNeighbours(lines, line));
+        for (int at = Math.max(2, lines.size() - Body.LAST_ROWS); at < lines.size(); at++) {
+            signAlike(body, lines.get(at - 1), lines.get(at));
+        }
+    }
+
+    /** A target may stand above a median, and have marks such as "n/a" for its names, as that has. */
+    private static void signAlike(Body body, Line above, Line statistic) {
+        if (statistic.has(Sign.STATISTIC_WORD)
+                && above.isUsual()
+                && hasOnlyALabel(body, statistic)
+                && hasOnlyALabel(body, above)
+                && body.frame.below().stream()
+                                .filter(row -> hasOnlyALabel(body, row))
+                                .count()
+                        <= MAX_BLOCK) {
+            above.set(Sign.BESIDE_STATISTIC, true);
+            above.set(Sign.ONLY_A_LABEL, true);
+            statistic.set(Sign.ONLY_A_LABEL, true);
+        }
+    }
+
+    private static boolean hasOnlyALabel(Body body, Line line) {
+        return body.holds(line) && hasOnlyALabel(body, body.row(line));
+    }
+
+    private static boolean hasOnlyALabel(Body body, Row row) {
+        List<Integer> naming = body.shape.identifying();
+        return naming.size() > 2
+                && body.shape.hasValue(row)
+                && naming.stream()
+                                .filter(field -> CellKind.of(row, field) != CellKind.EMPTY)
+                                .count()
+                        <= Math.max(1, naming.size() / 4);
     }
 
     /** Compares each such line with the group above it, and the last ones also with all rows. */

@@ -49,8 +49,8 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, Set<Inte
         List<CellKind> kinds = new ArrayList<>();
         List<Integer> identifying = new ArrayList<>();
         Set<Integer> sparse = new TreeSet<>();
-        List<Row> examples = spread(
-                rows.stream().filter(row -> row.filled() >= Math.min(2, width)).toList());
+        List<Row> examples = spread(withoutFooter(
+                rows.stream().filter(row -> row.filled() >= Math.min(2, width)).toList()));
         List<Row> unlabelled =
                 examples.stream().filter(row -> Remarks.labelField(row) < 0).toList();
         examples = 2 * unlabelled.size() < examples.size() ? examples : unlabelled;
@@ -83,6 +83,16 @@ public record RowShape(List<CellKind> kinds, List<Integer> identifying, Set<Inte
         return WrittenNumber.amongFigures(text)
                 .filter(number -> number.affix() == NumberAffix.UNIT)
                 .isPresent();
+    }
+
+    /** The total, the tax and the amount due may outnumber the items of an invoice. They have half of an item's cells at most. */
+    private static List<Row> withoutFooter(List<Row> rows) {
+        int end = rows.size();
+        while (end > 1 && 2 * rows.get(end - 1).filled() <= rows.get(0).filled()) {
+            end--;
+        }
+        boolean isFooter = end > 0 && 2 * end <= rows.size() && Remarks.labelField(rows.get(end)) >= 0;
+        return isFooter ? rows.subList(0, end) : rows;
     }
 
     public static List<Row> spread(List<Row> rows) {

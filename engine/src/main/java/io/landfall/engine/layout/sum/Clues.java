@@ -26,6 +26,11 @@ public interface Clues {
         return false;
     }
 
+    /** Whether it is known not to be the sum of a single row, however equal they are. */
+    default boolean isNoCopy(int line) {
+        return false;
+    }
+
     /** Whether its sums may stand in other columns than their parts. */
     default boolean mayMove(int line) {
         return false;

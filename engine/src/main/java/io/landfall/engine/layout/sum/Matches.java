@@ -213,7 +213,9 @@ final class Matches {
         int to = Math.max(far + 1, place);
         Agreement agreement = level.compare(place, from, to, mayMove(place)).orElse(null);
         boolean isCopy = to - from == 1;
-        boolean isSettled = !known.isEmpty() && (isSum(place) || isSum(from));
+        boolean isSettled = isSum(from)
+                ? !known.isEmpty()
+                : clues.isNoCopy(level.line(place)) || (!known.isEmpty() && isSum(place));
         if (agreement == null || (isCopy && (isSettled || agreement.exact() <= agreement.missed()))) {
             return;
         }

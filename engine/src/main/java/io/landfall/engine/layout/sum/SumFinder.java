@@ -137,6 +137,11 @@ public final class SumFinder {
         }
 
         @Override
+        public boolean isNoCopy(int line) {
+            return clues.isNoCopy(line);
+        }
+
+        @Override
         public boolean mayMove(int line) {
             return clues.mayMove(line);
         }

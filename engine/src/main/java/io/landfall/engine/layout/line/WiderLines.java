@@ -1,6 +1,8 @@
 package io.landfall.engine.layout.line;
 
+import io.landfall.engine.layout.sum.LowerBound;
 import io.landfall.engine.layout.sum.Sum;
+import io.landfall.format.value.RowLabels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -13,18 +15,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the rows that may be totals of more than the table lists, such as "Company" above "Top five" and its five customers. No
- * arithmetic proves them, but their place shows them: they divide the table into {@link Section}s, all from above or all from below,
- * and each is large enough for its own.
+ * Gives {@link Sign#WIDER} to the rows that may be totals of more than the table lists, such as "Company" above "Top five" and its five
+ * customers. They divide the table into sections, all from above or all from below, and each reaches the {@link LowerBound} of its own.
  */
-final class UnprovenTotals {
+final class WiderLines {
     /** How far from a sum or an end of the table a total may be, as "World" is above "Europe", "Poland" and "Top five". */
     private static final int REACH = 3;
 
     /** A line that may be a total, and what it would include. */
-    record Total(Line line, Section section) {}
-
-    record Found(List<Total> totals, boolean isRanking) {}
+    record Total(Line line, LowerBound bound) {}
 
     private final Body body;
 
@@ -36,7 +35,7 @@ final class UnprovenTotals {
     /** Whether the table says that it lists only its largest rows. No other row can then be larger than their sum. */
     private boolean isRanking;
 
-    private UnprovenTotals(Body body, List<Sum> proven) {
+    private WiderLines(Body body, List<Sum> proven) {
         this.body = body;
         proven.forEach(sum -> covered.set(sum.first(), sum.last() + 1));
         proven.stream()
@@ -44,33 +43,59 @@ final class UnprovenTotals {
                 .forEach(sum -> sums.putIfAbsent(sum.line(), sum));
     }
 
-    static Found in(Body body, List<Sum> found) throws IOException {
+    /** Takes the lines as a first reading has them. Returns those that got the sign. */
+    static List<Total> sign(Body body, List<Sum> found) throws IOException {
         List<Sum> proven = found.stream()
                 .filter(sum -> body.lines.get(sum.line()).role == Role.SUM && !sum.isDifference())
                 .toList();
-        return proven.isEmpty() ? new Found(List.of(), false) : new UnprovenTotals(body, proven).find();
+        if (proven.isEmpty()) {
+            return List.of();
+        }
+        WiderLines wider = new WiderLines(body, proven);
+        List<Total> totals = wider.find();
+        for (Total total : totals) {
+            total.line.set(Sign.WIDER, true);
+            total.line.set(Sign.BESIDE_RANKING, wider.isRanking);
+        }
+        return totals;
     }
 
-    private Found find() throws IOException {
+    private List<Total> find() throws IOException {
         List<Line> downwards =
                 body.where(line -> isSum(line) || (line.isRow() && body.hasAmount(line) && !covered.get(line.index)));
         Set<Line> candidates = candidates(downwards);
         if (sums.isEmpty() || candidates.isEmpty()) {
-            return new Found(List.of(), false);
+            return List.of();
         }
-        List<Line> labels = Rankings.labels(body, sums.values());
+        List<Line> labels = labels();
         body.fetch(Stream.concat(candidates.stream(), labels.stream()).toList());
-        candidates.removeIf(line -> Rankings.namesTheRest(body.row(line)));
-        isRanking = Rankings.isNamed(body, labels);
+        candidates.removeIf(line -> body.words(line).anyMatch(RowLabels::namesTheRest));
+        isRanking = Stream.of(
+                        body.frame.names().stream().limit(1),
+                        body.frame.titles().stream().flatMap(Body::wordsOf),
+                        labels.stream().flatMap(body::words))
+                .flatMap(texts -> texts)
+                .anyMatch(RowLabels::namesARanking);
 
         List<Line> upwards = new ArrayList<>(downwards);
         Collections.reverse(upwards);
         boolean namesShowRows = sumsLackNames();
-        List<Total> totals = Stream.of(upwards, downwards)
+        return Stream.of(upwards, downwards)
                 .flatMap(lines -> divide(lines, candidates).stream())
-                .filter(total -> !total.line.isFixed && (!namesShowRows || total.line.has(Sign.LACKS_NAMES)))
+                .filter(total -> !total.line.isFixed && !LineDoubts.isAskedAbout(total.line))
+                .filter(total -> !namesShowRows || total.line.has(Sign.LACKS_NAMES))
                 .toList();
-        return new Found(totals, isRanking);
+    }
+
+    /** The lines that name the lists: their sums, and the headings above them. */
+    private List<Line> labels() {
+        Stream<Line> headings = sums.values().stream()
+                .map(sum -> Math.min(sum.line(), sum.first()) - 1)
+                .filter(above -> above >= 0)
+                .map(body.lines::get)
+                .filter(line -> line.has(Sign.NO_VALUES));
+        return Stream.concat(sums.keySet().stream().map(body.lines::get), headings)
+                .toList();
     }
 
     private boolean isSum(Line line) {
@@ -91,19 +116,19 @@ final class UnprovenTotals {
     /** The totals that follow their sections in this order of the lines. Except in a ranking, each line must then be in a section. */
     private List<Total> divide(List<Line> lines, Set<Line> candidates) {
         List<Total> totals = new ArrayList<>();
-        Section open = new Section(body.figures);
+        LowerBound open = new LowerBound(body.figures);
         int end = 0;
         for (int at = 0; at < lines.size(); at++) {
             Line line = lines.get(at);
             Sum sum = sums.get(line.index);
             if (sum != null) {
                 open.add(sum);
-            } else if (candidates.contains(line) && open.mayBeIn(line)) {
+            } else if (candidates.contains(line) && open.mayBeIn(line.index)) {
                 totals.add(new Total(line, open));
-                open = new Section(body.figures);
+                open = new LowerBound(body.figures);
                 end = at + 1;
             } else if (!isRanking) {
-                open.add(line);
+                open.addRow(line.index);
             }
         }
         boolean isDivided = !totals.isEmpty() && (isRanking || open.sums().isEmpty());
@@ -115,15 +140,15 @@ final class UnprovenTotals {
         List<Total> totals = new ArrayList<>(inner);
         Total last = totals.get(totals.size() - 1);
         for (Line row : beyond) {
-            Section around = last.section.around(last.line);
-            if (candidates.contains(row) && around.mayBeIn(row)) {
+            LowerBound around = last.bound.around(last.line.index);
+            if (candidates.contains(row) && around.mayBeIn(row.index)) {
                 last = new Total(row, around);
                 totals.add(last);
             } else if (!isRanking) {
-                last.section.add(row);
+                last.bound.addRow(row.index);
             }
         }
-        return last.section.mayBeIn(last.line) ? totals : List.of();
+        return last.bound.mayBeIn(last.line.index) ? totals : List.of();
     }
 
     /** Whether rows have their date, customer and the like, where the sums have only a label. */

@@ -1,7 +1,5 @@
-package io.landfall.engine.layout.line;
+package io.landfall.engine.layout.sum;
 
-import io.landfall.engine.layout.sum.Figures;
-import io.landfall.engine.layout.sum.Sum;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -9,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Some sums and the rows between them, and the least figures that a total of them would have. */
-final class Section {
+public final class LowerBound {
     /** How far the parts of a column of amounts may be from their sum, as a share of it. Rates and means are further. */
     private static final double TOLERANCE = 0.02;
 
@@ -26,18 +24,18 @@ final class Section {
     private final double[] allSums;
     private final double[] rows;
 
-    Section(Figures figures) {
+    public LowerBound(Figures figures) {
         this.figures = figures;
         largestSum = new double[figures.columns()];
         allSums = new double[figures.columns()];
         rows = new double[figures.columns()];
     }
 
-    List<Sum> sums() {
+    public List<Sum> sums() {
         return sums;
     }
 
-    void add(Sum sum) {
+    public void add(Sum sum) {
         sums.add(sum);
         for (int column = 0; column < rows.length; column++) {
             rates.set(column, rates.get(column) || !addsUp(sum, column));
@@ -45,35 +43,35 @@ final class Section {
         addSum(sum.line());
     }
 
-    void add(Line row) {
+    public void addRow(int row) {
         for (int column = 0; column < rows.length; column++) {
-            rows[column] += amount(row.index, column);
+            rows[column] += amount(row, column);
         }
     }
 
-    /** The section that has only the total of this one. */
-    Section around(Line total) {
-        Section around = new Section(figures);
+    /** The bound that has only the total of this one. */
+    public LowerBound around(int total) {
+        LowerBound around = new LowerBound(figures);
         around.rates.or(rates);
-        around.addSum(total.index);
+        around.addSum(total);
         return around;
     }
 
     /** Whether a line can be its total. Lists may overlap, as the best customers and the best goods do, so only the largest counts. */
-    boolean mayBeIn(Line total) {
+    public boolean mayBeIn(int total) {
         return reaches(total, largestSum);
     }
 
     /** Whether its lists must overlap, if a line is its total. */
-    boolean overlapsIn(Line total) {
+    public boolean overlapsIn(int total) {
         return sums.size() > 1 && !reaches(total, allSums);
     }
 
     /** Half of the columns suffice, since the profit of a whole may be less than that of its part. */
-    private boolean reaches(Line total, double[] ofSums) {
+    private boolean reaches(int total, double[] ofSums) {
         double[] ratios = IntStream.range(0, rows.length)
                 .filter(column -> !rates.get(column) && largestSum[column] != 0)
-                .mapToDouble(column -> figures.value(total.index, column) / (ofSums[column] + rows[column]))
+                .mapToDouble(column -> figures.value(total, column) / (ofSums[column] + rows[column]))
                 .filter(Double::isFinite)
                 .toArray();
         long reached = Arrays.stream(ratios).filter(ratio -> ratio >= 1).count();
