@@ -23,6 +23,7 @@ enum Habit {
     WORKBOOK(40, CLEAN, always()),
 
     // The true rows and columns.
+    ONE_ITEM(6, UNTIDY, kind(Kind.STOCK), Lookalikes::oneItem),
     WHOLE_AMOUNTS(15, CLEAN, column(Field.QUANTITY).negate(), Values::wholeAmounts),
     ROUND_AMOUNTS(10, CLEAN, column(Field.QUANTITY).negate().and(without(WHOLE_AMOUNTS)), Values::roundAmounts),
     RETURNS(35, CLEAN, kind(Kind.SALES, Kind.EXPENSES, Kind.CHANNELS), Values::returns),
@@ -30,9 +31,15 @@ enum Habit {
     CHANCE_SUM(15, UNTIDY, kind(Kind.EXPENSES, Kind.STATEMENT).and(rows(6)), Values::chanceSum),
     TWIN_ROWS(15, UNTIDY, column(Field.DATE).and(column(Field.DOCUMENT).negate()), Values::twinRows),
     NAME_LIKE_TOTAL(12, UNTIDY, always(), Values::nameLikeTotal),
+    TWINS_LIKE_TOTALS(15, UNTIDY, column(Field.ARTICLE).and(rows(8)), Lookalikes::twinsLikeTotals),
     EMPTY_TEXTS(20, CLEAN, sheet -> !Values.otherTexts(sheet).isEmpty(), Values::emptyTexts),
     EMPTY_FIGURES(22, CLEAN, kind(Kind.STATEMENT).negate().and(rows(6)), Values::emptyFigures),
     MISSING_MARKS(60, UNTIDY, with(EMPTY_FIGURES), Values::missingMarks),
+    PRICES_ON_REQUEST(
+            30,
+            UNTIDY,
+            column(Field.ARTICLE).and(column(Field.PRICE)).and(rows(20)).and(without(EMPTY_TEXTS)),
+            Lookalikes::pricesOnRequest),
     TAX_COLUMNS(25, CLEAN, kind(Kind.SALES, Kind.EXPENSES), Values::taxColumns),
     ROW_TOTALS(60, CLEAN, kind(Kind.CHANNELS), Values::rowTotals),
     RUNNING_BALANCE(55, CLEAN, kind(Kind.STATEMENT), Values::runningBalance),
@@ -69,13 +76,25 @@ enum Habit {
     DATE_ONCE(30, UNTIDY, Groups::repeatsDates, Groups::dateOnce),
     GAPS_BETWEEN_GROUPS(30, UNTIDY, with(GROUP_COLUMN), Groups::gapsBetweenGroups),
     INDENTS(50, UNTIDY, with(SUBTOTALS_ABOVE, GROUP_HEADINGS)),
+    HEADINGS_DEEPER_THAN_ROWS(
+            60,
+            UNTIDY,
+            with(INDENTS).and(without(SUBTOTALS_ABOVE, SUBTOTALS_BELOW, UNLABELLED_SUBTOTALS)),
+            Lookalikes::headingsDeeperThanRows),
+    GROUP_LIKE_TOTAL(
+            80,
+            UNTIDY,
+            column(Field.GROUP)
+                    .and(column(Field.DOCUMENT))
+                    .and(without(SUBTOTALS_BELOW, UNLABELLED_SUBTOTALS, GROUP_ONCE)),
+            Lookalikes::groupLikeTotal),
 
     // Totals.
     TOTAL_BELOW(55, CLEAN, always(), Sums::totalBelow),
     TOTAL_ABOVE(20, CLEAN, without(TOTAL_BELOW), Sums::totalAbove),
     UNROUNDED_SUMS(18, UNTIDY, without(ROUND_AMOUNTS).and(Sums::hasSums), Sums::unrounded),
-    UNLABELLED_TOTAL(22, UNTIDY, Sums::hasTotal, Sums::unlabelledTotal),
-    UNUSUAL_LABEL(12, UNTIDY, without(UNLABELLED_TOTAL).and(Sums::hasTotal), Sums::unusualLabel),
+    UNLABELLED_TOTAL(22, UNTIDY, without(ONE_ITEM).and(Sums::hasTotal), Sums::unlabelledTotal),
+    UNUSUAL_LABEL(12, UNTIDY, without(UNLABELLED_TOTAL, ONE_ITEM).and(Sums::hasTotal), Sums::unusualLabel),
     ROUNDED_TOTAL(12, UNTIDY, without(WHOLE_AMOUNTS, ROUND_AMOUNTS).and(Sums::hasTotal), Sums::roundedTotal),
     SUMS_OF_ONE_COLUMN(35, CLEAN, column(Field.QUANTITY).and(Sums::hasSums), Sums::sumsOfOneColumn),
     GAP_BEFORE_TOTAL(25, CLEAN, with(TOTAL_BELOW), Sums::gapBeforeTotal),
@@ -84,8 +103,19 @@ enum Habit {
             UNTIDY,
             kind(Kind.SALES, Kind.EXPENSES).and(with(TOTAL_BELOW)).and(without(TAX_COLUMNS)),
             Sums::taxLines),
+    TAX_ON_ONE_ITEM(80, UNTIDY, with(ONE_ITEM).and(with(TOTAL_BELOW)), Sums::taxLines),
+    SHARES_BELOW_SUBTOTALS(
+            40,
+            UNTIDY,
+            with(SUBTOTALS_BELOW).and(with(TOTAL_BELOW)).and(without(TWO_LEVELS, RETURNS, EMPTY_FIGURES)),
+            Sums::sharesBelowSubtotals),
     BALANCE_LINES(60, UNTIDY, with(RUNNING_BALANCE), Sums::balanceLines),
-    SUMMARY_LINES(12, UNTIDY, Sums::hasAmounts, Sums::summaryLines),
+    SUMMARY_LINES(12, UNTIDY, without(ONE_ITEM).and(Sums::hasAmounts), Sums::summaryLines),
+    UNFINISHED_ROWS(
+            50,
+            UNTIDY,
+            column(Field.ARTICLE).and(rows(12)).and(without(GROUP_COLUMN, TOTAL_BELOW, SUMMARY_LINES)),
+            Lookalikes::unfinishedRows),
 
     // The header.
     YEARS_AS_HEADERS(25, UNTIDY, kind(Kind.BUDGET), Headers::years),
@@ -133,7 +163,7 @@ enum Habit {
     NOTES(25, CLEAN, always(), Margins::notes),
     SIGNATURES(15, CLEAN, always(), Margins::signatures),
     BLANK_LINES_BELOW(10, CLEAN, always(), Margins::blankLinesBelow),
-    SIDE_CALCULATION(5, UNTIDY, without(NO_HEADER), Margins::sideCalculation),
+    SIDE_CALCULATION(5, UNTIDY, without(NO_HEADER, ONE_ITEM), Margins::sideCalculation),
     SPACER_COLUMN(12, UNTIDY, always(), Margins::spacerColumn),
     EMPTY_FIRST_COLUMN(12, CLEAN, always(), Margins::emptyFirstColumn),
 

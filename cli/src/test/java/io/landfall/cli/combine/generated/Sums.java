@@ -91,6 +91,18 @@ final class Sums {
         addFigure(sheet, sheet.word("Amount due", "Всего с НДС|К оплате", "Rechnungsbetrag"), net.add(Values.tax(net)));
     }
 
+    /** Below each subtotal, its share of the total in per cent. */
+    static void sharesBelowSubtotals(Sheet sheet) {
+        String label = sheet.word("Share, %|In per cent", "Доля, %|В процентах", "Anteil in %");
+        Field amount = sheet.mainAmount();
+        for (Line sum : sheet.lines(Role.SUBTOTAL)) {
+            BigDecimal share =
+                    sum.figure(amount).movePointRight(2).divide(total(sheet).figure(amount), 2, RoundingMode.HALF_UP);
+            sheet.addAfter(
+                    sum, new Line(Role.NOTE).put(sheet.labelColumn(), label).put(amount, share));
+        }
+    }
+
     static void summaryLines(Sheet sheet) {
         List<BigDecimal> values = sheet.rows().stream()
                 .filter(row -> !row.value(sheet.mainAmount()).isEmpty())
