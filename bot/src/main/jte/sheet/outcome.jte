@@ -26,7 +26,7 @@
     @if(view.window().partial())<p class="message warning">${texts.get("sheet.partial")}</p>@endif
     @if(view.question().isPresent())
       <p id="question" class="message warning"><b>${texts.get("sheet.asks")}</b> <bdi>${texts.said(view.question().get().text())}</bdi>
-        @if(view.result().isPresent() && !view.question().get().choices().get(0).value().equals(Question.REFUSE))<br>${texts.get("sheet.assumed", texts.said(view.question().get().choices().get(0).label()))}@endif</p>
+        @if(view.result().isPresent() && !view.question().get().likeliest().value().equals(Question.REFUSE))<br>${texts.get("sheet.assumed", texts.said(view.question().get().likeliest().label()))}@endif</p>
     @endif
   </div>
   <h2>${texts.get("sheet.marks")}</h2>

@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,6 +49,10 @@ public final class Audit {
     private final List<Check> checks = new ArrayList<>();
     private final List<Item> items = new ArrayList<>();
 
+    /** A text or a sheet, and how the figure of a field is read from one of its lines. */
+    private record Source(
+            int entry, String sheet, List<Field> fields, BiFunction<Row, Integer, Optional<BigDecimal>> figures) {}
+
     /** Takes the titles of the columns of the statement. */
     public Audit(List<String> amounts) {
         this.amounts = List.copyOf(amounts);
@@ -68,9 +74,10 @@ public final class Audit {
     public void add(AuditedTable table) throws IOException {
         TableAudit audit = new TableAudit(table);
         tables.add(audit);
+        Source source = new Source(table.entry(), table.sheet(), table.columns().fields(), audit::value);
         checks.addAll(checksOfRows(table.columns(), !audit.tally.sums().isEmpty()));
         checks.addAll(audit.checks);
-        if (audit.rows.first().size() < audit.rows.count() - audit.rows.rejected()) {
+        if (audit.rows.first().size() < table.rowCount() - audit.rows.rejected()) {
             checks.add(new Check(
                     Check.Kind.NOTHING_LEFT_BEHIND,
                     Check.State.HOLDS,
@@ -79,18 +86,14 @@ public final class Audit {
         audit.faults.forEach(fault -> report(table.entry(), table.sheet(), fault));
         Map<Kind, List<LeftLine>> byKind = audit.lines.stream()
                 .collect(Collectors.groupingBy(line -> kind(line, table.decided()), TreeMap::new, Collectors.toList()));
-        byKind.forEach((kind, lines) -> items.add(item(
-                kind,
-                audit,
-                table.entry(),
-                table.sheet(),
-                lines.stream().map(line -> line.row).toList())));
+        byKind.forEach((kind, lines) -> items.add(
+                item(kind, source, lines.stream().map(line -> line.row).toList())));
         for (boolean areRows : List.of(true, false)) {
             List<Row> lost = byKind.getOrDefault(Kind.UNPROVEN, List.of()).stream()
                     .filter(line -> line.looksLikeARow == areRows)
                     .map(line -> line.row)
                     .toList();
-            reportLost(areRows ? Finding.Kind.LOST_ROWS : Finding.Kind.LOST, audit, table.entry(), table.sheet(), lost);
+            reportLost(areRows ? Finding.Kind.LOST_ROWS : Finding.Kind.LOST, source, lost);
         }
     }
 
@@ -110,9 +113,14 @@ public final class Audit {
                         .map(row -> new Statement.Excerpt(sheet, row.line(), row.texts()))
                         .toList()));
         if (other.isLost()) {
-            items.add(item(decided, tables.get(0), entry, sheet, other.lost));
-            reportLost(
-                    Finding.Kind.LOST, tables.get(0), entry, sheet, decided == Kind.UNPROVEN ? other.lost : List.of());
+            Source source = new Source(
+                    entry,
+                    sheet,
+                    tables.get(0).table.columns().fields(),
+                    (row, field) ->
+                            other.cellOf(field) < 0 ? Optional.empty() : Cells.value(row, other.cellOf(field), "."));
+            items.add(item(decided, source, other.lost));
+            reportLost(Finding.Kind.LOST, source, decided == Kind.UNPROVEN ? other.lost : List.of());
         }
     }
 
@@ -125,7 +133,9 @@ public final class Audit {
                 if (decided.marked().test(line.row.line())) {
                     yield Kind.MARKED;
                 }
-                if (decided.answered().test(line.row.line())) {
+                if (decided.answered().test(line.row.line())
+                        || (decided.likeAnswered().test(line.row.line())
+                                && (line.isUnlike || Looks.hasDerivedWord(line.row)))) {
                     yield Kind.ANSWERED;
                 }
                 yield line.is(Verdict.OPEN) ? Kind.UNPROVEN : Kind.DIFFERING_SUMS;
@@ -133,24 +143,25 @@ public final class Audit {
         };
     }
 
-    private Item item(Kind kind, TableAudit audit, int entry, String sheet, List<Row> lines) {
+    private Item item(Kind kind, Source source, List<Row> lines) {
         return new Item(
                 kind,
                 lines.size(),
-                kind.hasAmounts() ? sums(audit, lines) : List.of(),
-                kind.hasAmounts() ? List.of(new Statement.Place(entry, sheet, spans(lines))) : List.of(),
+                kind.hasAmounts() ? sums(source, lines) : List.of(),
+                kind.hasAmounts() ? List.of(new Statement.Place(source.entry, source.sheet, spans(lines))) : List.of(),
                 lines.stream()
                         .limit(Statement.MAX_EXCERPTS)
-                        .map(row -> new Statement.Excerpt(sheet, row.line(), row.texts()))
+                        .map(row -> new Statement.Excerpt(source.sheet, row.line(), row.texts()))
                         .toList());
     }
 
-    private List<BigDecimal> sums(TableAudit audit, List<Row> lines) {
+    private List<BigDecimal> sums(Source source, List<Row> lines) {
         List<BigDecimal> sums = new ArrayList<>(Collections.nCopies(amounts.size(), BigDecimal.ZERO));
-        List<Field> fields = audit.table.columns().fields();
+        List<Field> fields = source.fields;
         for (int field : Field.where(fields, each -> each.amount() >= 0)) {
             int column = fields.get(field).amount();
-            lines.forEach(row -> audit.value(row, field)
+            lines.forEach(row -> source.figures
+                    .apply(row, field)
                     .filter(value -> Math.abs(value.scale()) < MAX_SCALE)
                     .ifPresent(value -> sums.set(
                             column,
@@ -178,11 +189,11 @@ public final class Audit {
         return spans.toString();
     }
 
-    private void reportLost(Finding.Kind kind, TableAudit audit, int entry, String sheet, List<Row> lost) {
+    private void reportLost(Finding.Kind kind, Source source, List<Row> lost) {
         if (lost.isEmpty()) {
             return;
         }
-        List<BigDecimal> sums = sums(audit, lost);
+        List<BigDecimal> sums = sums(source, lost);
         List<Message> held = IntStream.range(0, sums.size())
                 .filter(column -> sums.get(column).signum() != 0)
                 .mapToObj(column -> Message.of("check.own-total.amount")
@@ -199,7 +210,10 @@ public final class Audit {
                                 : Message.of("audit.lost.amounts")
                                         .with("count", lost.size())
                                         .with("amounts", Phrases.first(held, MAX_AMOUNTS)));
-        report(entry, sheet, new Finding(kind, lost.stream().map(Row::line).toList(), text));
+        report(
+                source.entry,
+                source.sheet,
+                new Finding(kind, lost.stream().map(Row::line).toList(), text));
     }
 
     private void report(int entry, String sheet, Finding fault) {

@@ -34,13 +34,20 @@ public record AuditedTable(
      *
      * @param marked the lines that a mark or a setting of the contract leaves out
      * @param answered the lines that an answer leaves out
+     * @param likeAnswered the lines that an answer about another file leaves out. It explains none that looks like a row
      * @param rows the lines that a mark or an answer calls rows
      * @param fills whether empty cells are said to stand for the value above them
      * @param columns whether the fields that belong to the table are said
      */
     public record Decided(
-            LongPredicate marked, LongPredicate answered, LongPredicate rows, boolean fills, boolean columns) {
+            LongPredicate marked,
+            LongPredicate answered,
+            LongPredicate likeAnswered,
+            LongPredicate rows,
+            boolean fills,
+            boolean columns) {
 
-        public static final Decided NOTHING = new Decided(line -> false, line -> false, line -> false, false, false);
+        public static final Decided NOTHING =
+                new Decided(line -> false, line -> false, line -> false, line -> false, false, false);
     }
 }

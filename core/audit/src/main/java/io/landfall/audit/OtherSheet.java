@@ -23,7 +23,7 @@ final class OtherSheet {
 
     private static final int MAX_HELD = 250_000;
 
-    /** Its lines with figures that are no repetitions, in the fields of the table. */
+    /** Its lines with figures that are no repetitions. */
     final List<Row> lost = new ArrayList<>();
 
     /** Its other lines with figures. */
@@ -137,11 +137,7 @@ final class OtherSheet {
     }
 
     private void take(Row row, int[] places) {
-        Row moved = new Row(
-                row.line(),
-                IntStream.of(places)
-                        .mapToObj(place -> place < 0 ? "" : row.text(place))
-                        .toList());
+
         List<Double> figures = key(IntStream.of(read.rows.figureFields)
                 .filter(field -> places[field] >= 0)
                 .mapToDouble(field -> Cells.value(row, places[field], ".")
@@ -149,7 +145,7 @@ final class OtherSheet {
                         .orElse(0.0)));
         boolean isRow = !figures.isEmpty() && !known.contains(figures) && !Looks.hasDerivedWord(row);
         if (isRow && lost.size() < MAX_HELD) {
-            lost.add(moved);
+            lost.add(row);
         } else if (!figures.isEmpty()) {
             count(row);
         }
@@ -158,6 +154,11 @@ final class OtherSheet {
     private void count(Row row) {
         others++;
         firstOther = firstOther.or(() -> Optional.of(row));
+    }
+
+    /** The cell of this sheet that has a field of the table, or -1. */
+    int cellOf(int field) {
+        return fieldOfCell.orElseThrow()[field];
     }
 
     /** A selection of rows may have sums of its own. */

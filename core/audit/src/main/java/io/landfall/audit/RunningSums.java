@@ -81,7 +81,8 @@ final class RunningSums {
         double unit = unitOf(figure, column, mayBeRounded);
         double widest = tolerance(column, 0, size, unit) + units[column] * Math.sqrt(size) * 2;
         List<Run> runs = new ArrayList<>();
-        for (int far = edge + step; far >= 0 && far <= size && runs.size() < window; far += step) {
+        boolean hasParts = (step < 0 ? parts(column, 0, edge) : parts(column, edge, size)) > 0;
+        for (int far = edge + step; hasParts && far >= 0 && far <= size && runs.size() < window; far += step) {
             int from = Math.min(edge, far);
             int to = Math.max(edge, far);
             double excess = sum(column, from, to) - figure;

@@ -139,23 +139,34 @@ final class Surroundings {
         }
     }
 
-    /** After the proofs: what is still open above the header, or below another header at the end. */
+    /** After the proofs: what is still open above the header, or below another header at the end. A line that fills the fields as a row does stays open. */
     void findOtherTables() {
-        boolean isOther = false;
+        Optional<Row> other = Optional.empty();
         for (int at = 0; at < lines.size(); at++) {
             LeftLine line = lines.get(at);
             boolean isOutside = at < header || (line.place == rows.slots() && at > header);
             boolean isApart = line.isAfterGap || (at > 0 && lines.get(at - 1).place == line.place);
             if (!isOutside || isOwnHeader(line.row)) {
-                isOther = false;
+                other = Optional.empty();
             } else if (isApart && isHeader(line)) {
-                isOther = true;
-            } else if (line.is(Verdict.OPEN) && isOther) {
+                other = Optional.of(other.filter(wider -> wider.filled() > line.row.filled())
+                        .orElse(line.row));
+            } else if (line.is(Verdict.OPEN)
+                    && other.filter(names -> heads(names, line.row)).isPresent()
+                    && !fillsARow(line)) {
                 line.verdict = Verdict.OTHER_TABLE;
             } else if (line.is(Verdict.OPEN) && at < header && !fillsARow(line)) {
                 line.verdict = Verdict.HEADING;
             }
         }
+    }
+
+    /** Whether a header has a name above most cells of a line. The first column often has none. */
+    private static boolean heads(Row names, Row line) {
+        long unnamed = IntStream.range(1, line.size())
+                .filter(field -> !line.isBlank(field) && names.isBlank(field))
+                .count();
+        return 3 * unnamed < line.filled();
     }
 
     /** A title such as "Account: 4711" may have a number where rows have one. */

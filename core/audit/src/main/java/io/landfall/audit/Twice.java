@@ -29,6 +29,7 @@ final class Twice {
     private static final int MAX_COLUMNS = 12;
     private static final int MAX_LEADS = 3;
     private static final int SIGNED_WINDOW = 400;
+    private static final int MAX_TURNOVER = 8;
     private static final int LAST_ROWS = 5;
 
     /** A figure of four digits. */
@@ -122,18 +123,24 @@ final class Twice {
         int size = rows.size();
         boolean isSigned = !isLong && Arrays.stream(column, 0, size).anyMatch(value -> value < 0);
         double near = isLong ? 0.006 : 2;
+        double least = isLong ? 100 : near; // a smaller figure has too few digits
         IntStream.Builder found = IntStream.builder();
         for (int row = 0; row < size; row++) {
             double figure = column[row];
             double most = Math.abs(figure) + near;
             double sum = 0;
-            for (int at = row + step; at >= 0 && at < size && most > near; at += step) {
-                sum += Double.isNaN(column[at]) ? 0 : column[at];
-                if (Math.abs(sum - figure) <= near && (!isLong || (at != row + step && most > 100))) {
+            double turnover = 0;
+            for (int at = row + step; at >= 0 && at < size && most > least; at += step) {
+                double part = Double.isNaN(column[at]) ? 0 : column[at];
+                sum += part;
+                turnover += Math.abs(part);
+                if (Math.abs(sum - figure) <= near && (!isLong || at != row + step)) {
                     found.add(row);
                     break;
                 }
-                if (Math.abs(sum) > most && !(isSigned && Math.abs(at - row) < SIGNED_WINDOW)) {
+                // Amounts that cancel each other would never exceed it.
+                if ((Math.abs(sum) > most || turnover > MAX_TURNOVER * most)
+                        && !(isSigned && Math.abs(at - row) < SIGNED_WINDOW)) {
                     break;
                 }
             }
@@ -173,7 +180,7 @@ final class Twice {
                 }
             } else if (isUnlike && (label == TotalLabel.SURE || digits >= Math.max(1, tries - 1))) {
                 found.add(rows.line(row));
-            } else if (2 * matched >= stated) {
+            } else if (2L * matched >= stated) {
                 // Two payments often add up to a third one.
                 if ((run.parts() > 2 || matched > 1) && digits - tries >= BEYOND_CHANCE && !hasOwnDate(row, run)) {
                     found.add(rows.line(row));

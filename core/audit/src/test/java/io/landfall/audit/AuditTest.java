@@ -42,7 +42,7 @@ class AuditTest {
                 "-Total||1740.62\n-VAT||348.12\n-To pay||2088.74",
                 "-Mean|14.8|348.12\n-Maximum|31|977.13",
                 "-\n-Prepared by the office",
-                "-Total|74|1740.62\n-\n-Region|Share|Rank\n-North|61|1\n-South|39|2"
+                "-Total|74|1740.62\n-\n-Region|Share\n-North|61\n-South|39"
             })
     void findsNothingInDerivedLinesRemarksAndOtherTables(String below) throws IOException {
         assertThat(faults(GOODS + below)).isEmpty();
@@ -95,12 +95,29 @@ class AuditTest {
     @Test
     void aPersonExplainsALineAndTheStatementKeepsIt() throws IOException {
         Findings found = new TypedTable(GOODS + "-Target|80|2000")
-                .audit(new Decided(line -> false, line -> line == 7, line -> false, false, false));
+                .audit(new Decided(line -> false, line -> line == 7, line -> false, line -> false, false, false));
 
         assertThat(found.faults()).isEmpty();
         assertThat(found.statement().item(Kind.ANSWERED).orElseThrow().amount(1))
                 .isEqualByComparingTo("2000");
         assertThat(found.statement().unconfirmed().item(Kind.UNPROVEN)).isPresent();
+    }
+
+    @Test
+    void anAnswerAboutAnotherFileExplainsNoLineThatLooksLikeARow() throws IOException {
+        Decided lasting = new Decided(line -> false, line -> false, line -> line >= 7, line -> false, false, false);
+
+        assertThat(new TypedTable(GOODS + "-lime|3|17.80\n-|91|2333.33")
+                        .audit(lasting)
+                        .faults())
+                .flatExtracting(Finding::lines)
+                .containsExactly(7L);
+    }
+
+    @Test
+    void aRemarkIsNoHeaderOfLinesThatLookLikeRows() throws IOException {
+        assertThat(faults(GOODS + "-Total|74|1740.62\n-\n-Late entries||EUR\n-lime|3|17.80"))
+                .containsExactly("LOST_ROWS [10]");
     }
 
     @Test

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>A reading that passes is taken.
- *   <li>Lost lines that look like rows, and that the search did not take for sums, are rows in a second search. It is taken if it passes.
+ *   <li>Lost lines that look like rows, and that the search neither took for sums nor asked about, are rows in a second search. It is taken if it passes.
  *   <li>Otherwise one question names the lines in doubt. Under a contract that does not ask, the file is amber.
  * </ol>
  */
@@ -96,7 +96,7 @@ final class AuditedSearch {
         List<Finding> rows = first.faults(Finding.Kind.LOST_ROWS).stream()
                 .filter(fault -> fault.lines().stream()
                         .noneMatch(line ->
-                                LineDecisions.has(lines(decisions, fault).sums(), line)))
+                                LineDecisions.has(lines(decisions, fault).weighed(), line)))
                 .toList();
         if (rows.isEmpty() || !decisions.policy().findsLayout()) {
             return asked(data, first, rows).inspection();
@@ -159,7 +159,7 @@ final class AuditedSearch {
         return found.equals(reading.found) ? reading : audited(found, next);
     }
 
-    /** An answer holds for later files only if their lines in doubt begin with the same words. */
+    /** An answer holds for later files only if their lines in doubt have the same words. One about sums holds for no other. */
     private Question question(Reading reading, List<Finding> doubts, boolean areLost) {
         Statement statement = reading.audit.orElseThrow().statement();
         List<Statement.Excerpt> shown = statement
@@ -168,9 +168,11 @@ final class AuditedSearch {
                 .orElse(List.of());
         List<String> keys = areLost
                 ? shown.stream()
-                        .map(line -> line.cells().get(0).replaceAll("\\d", ""))
+                        .map(line -> String.join("|", line.cells()).replaceAll("[\\d.,\\s-]", ""))
                         .toList()
-                : doubts.stream().map(fault -> fault.lines().toString()).toList();
+                : doubts.stream()
+                        .map(fault -> original.length() + ":" + fault.lines())
+                        .toList();
         List<Long> lines = doubts.stream()
                 .flatMap(fault -> fault.lines().stream())
                 .sorted()

@@ -18,6 +18,7 @@ import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.manifest.Inspection;
 import io.landfall.engine.manifest.LandedFile;
 import io.landfall.engine.parsing.LocalRows;
+import io.landfall.engine.validation.AuditBatch;
 import io.landfall.engine.validation.BatchRows;
 import io.landfall.engine.validation.Validation;
 import io.landfall.format.Formats;
@@ -31,6 +32,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Gives the {@link Audit} the cells of a text or a workbook, the rows that a layout reads from them, and what people decided. */
@@ -71,10 +73,38 @@ public final class FileAudit {
         return tables;
     }
 
-    /** Audits these tables, and the sheets that gave none. */
+    /** Audits these tables, and the sheets that gave none. Of a long list, the start suffices if it passes: processing audits all its rows. */
     public Findings run() throws IOException {
+        List<AuditedTable> tables = tables();
+        if (AuditBatch.isLongList(layout, declared, tables.get(0).rowCount())) {
+            Findings ofStart = run(List.of(start(tables.get(0))));
+            if (ofStart.faults().isEmpty()) {
+                return ofStart;
+            }
+        }
+        return run(tables);
+    }
+
+    /** The first batch of rows, and the cells down to its end. */
+    private AuditedTable start(AuditedTable whole) {
+        long[] lastLine = {0};
+        return new AuditedTable(
+                whole.entry(),
+                whole.sheet(),
+                whole.columns(),
+                taker -> whole.cells().read(row -> row.line() <= lastLine[0] && taker.take(row)),
+                batches -> read(0, batch -> {
+                    batches.accept(batch);
+                    lastLine[0] = batch.size() == 0 ? 0 : batch.line(batch.size() - 1);
+                    return batch.size() == 0;
+                }),
+                whole.rowCount(),
+                whole.decided());
+    }
+
+    private Findings run(List<AuditedTable> tables) throws IOException {
         Audit audit = new Audit(AuditedColumns.titles(declared, Optional.of(layout)));
-        for (AuditedTable table : tables()) {
+        for (AuditedTable table : tables) {
             audit.add(table);
         }
         if (layout.format().hasSheets()) {
@@ -135,13 +165,21 @@ public final class FileAudit {
     }
 
     private Rows.Source rows(int table) {
+        return batches -> read(table, batch -> {
+            batches.accept(batch);
+            return true;
+        });
+    }
+
+    /** Passes the batches of a table on, for as long as more are wanted. */
+    private void read(int table, Predicate<Rows> taker) throws IOException {
         Validation validation = Validation.withoutAudit();
-        return batches -> LocalRows.read(
+        LocalRows.readWhile(
                 file,
                 contract,
                 container,
                 range -> range.entry() == table,
-                batch -> batches.accept(new BatchRows(batch, validation.validate(batch))));
+                batch -> taker.test(new BatchRows(batch, validation.validate(batch))));
     }
 
     private static Decided decided(Table table, TableLayout layout, Decisions decisions) {
@@ -156,6 +194,7 @@ public final class FileAudit {
                 line -> LineDecisions.has(lines.answered(), line)
                         || continued.contains(line)
                         || (line < table.lines().body() && hasAnswer(layout, "header")),
+                line -> LineDecisions.has(lines.likeAnswered(), line),
                 line -> LineDecisions.has(lines.kept(), line),
                 hasAnswer(layout, "second-table:written-once"),
                 hasMark(decisions, Mark.Kind.COLUMNS)

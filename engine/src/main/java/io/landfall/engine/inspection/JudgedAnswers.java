@@ -9,6 +9,7 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Table;
+import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.SkippedLines;
 import io.landfall.engine.manifest.Inspection;
@@ -72,6 +73,14 @@ final class JudgedAnswers implements Decisions.Asker {
             return !has(Check.State.FAILS, any -> true) && !has(Check.State.NOT_CHECKED, any -> true);
         }
 
+        long inOtherTables() {
+            return found.layout()
+                    .flatMap(TableLayout::statement)
+                    .flatMap(lines -> lines.item(Statement.Kind.OTHER_TABLES))
+                    .map(Statement.Item::lines)
+                    .orElse(0L);
+        }
+
         boolean agreesWithTotal() {
             return has(Check.State.HOLDS, check -> check.kind() == Check.Kind.OWN_TOTAL);
         }
@@ -120,10 +129,16 @@ final class JudgedAnswers implements Decisions.Asker {
                 .map(one -> one.get(0));
         // To take every line as a row loses none, so that answer passes too easily to win alone. The file's own total
         // must speak for it.
-        Optional<Result> proven = only.filter(result -> !result.choice.value().equals(Decisions.KEEP)
-                || question.subject().equals("written-once")
-                || (result.agreesWithTotal()
-                        && results.stream().filter(Result::agreesWithTotal).count() == 1));
+        // Nor does it prove anything to call lines another table.
+        Optional<Result> proven = only.filter(
+                        result -> results.stream().allMatch(other -> other.inOtherTables() >= result.inOtherTables()))
+                .filter(result -> !result.choice.value().equals(Decisions.KEEP)
+                        || question.subject().equals("written-once")
+                        || (result.agreesWithTotal()
+                                && results.stream()
+                                                .filter(Result::agreesWithTotal)
+                                                .count()
+                                        == 1));
         // Where only the audit takes a row for a sum, the search has judged the same numbers otherwise.
         if (proven.isPresent()
                 && question.recommended().equals(proven.map(Result::choice))
@@ -177,7 +192,13 @@ final class JudgedAnswers implements Decisions.Asker {
                                         .with(
                                                 "amount",
                                                 counted.map(item -> item.amount(0))
-                                                        .orElse(BigDecimal.ZERO)));
+                                                        .orElse(BigDecimal.ZERO)))
+                .with(
+                        "rejected",
+                        result.rows
+                                .item(Statement.Kind.REJECTED)
+                                .map(item -> Message.of("audit.answer.rejected").with("rows", item.lines()))
+                                .orElse(Message.NONE));
         Choice labelled = new Choice(result.choice.value(), label);
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
             List<AuditedTable> tables =

@@ -55,7 +55,8 @@ final class SampleAudit {
                 },
                 batches -> batches.accept(rows),
                 rows.size(),
-                new AuditedTable.Decided(line -> line == total, line -> false, line -> false, true, true)));
+                new AuditedTable.Decided(
+                        line -> line == total, line -> false, line -> false, line -> false, true, true)));
         return audit.findings();
     }
 

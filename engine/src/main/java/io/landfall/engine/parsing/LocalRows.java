@@ -76,18 +76,15 @@ public final class LocalRows {
         }
     }
 
-    /** Passes all batches of some ranges on, from a container that stays open. */
-    public static void read(
+    /** The same for some ranges, from a container that stays open. */
+    public static void readWhile(
             LandedFile file,
             DatasetContract contract,
             Container container,
             Predicate<RecordRange> wanted,
-            Consumer<SliceBatch> consumer)
+            Predicate<SliceBatch> taker)
             throws IOException {
-        read(file, contract, container, Corrections.NONE, wanted, new BatchPool(), batch -> {
-            consumer.accept(batch);
-            return true;
-        });
+        read(file, contract, container, Corrections.NONE, wanted, new BatchPool(), taker);
     }
 
     private static void read(

@@ -18,13 +18,10 @@ public final class Preprocessing {
     public TypedBatch apply(TypedBatch batch) {
         DatasetContract contract = batch.context().contract();
         List<SignedAmount> signs = SignedAmount.of(contract);
-        if (!signs.isEmpty()) {
+        if (!signs.isEmpty() || !contract.preprocess().isEmpty()) {
             signs.forEach(amount -> amount.apply(batch));
-            AuditBatch.recount(batch, false);
-        }
-        if (!contract.preprocess().isEmpty()) {
             runSteps(batch, contract);
-            AuditBatch.recount(batch, true);
+            AuditBatch.recount(batch);
         }
         return batch;
     }

@@ -29,6 +29,8 @@ public final class AuditBatch {
     /** A sum of binary numbers has noise beyond so many digits. */
     private static final MathContext DIGITS = new MathContext(14);
 
+    private static final int MAX_SHORT_LIST = 20_000;
+
     private AuditBatch() {}
 
     /** Strict contracts, APIs and topics are not audited. */
@@ -36,6 +38,17 @@ public final class AuditBatch {
         return !context.empty()
                 && !DoubtPolicy.of(context.contract()).isStrict()
                 && !context.file().file().wasCollected();
+    }
+
+    /** Whether a file is one long table in which each line of the body is a row by no one's decision. Landing then audits only its start. */
+    public static boolean isLongList(TableLayout layout, DatasetContract contract, long rows) {
+        Table table = layout.tables().get(0);
+        return rows > MAX_SHORT_LIST
+                && layout.tables().size() == 1
+                && table.lines().skipped().isEmpty()
+                && table.fields().filledDown().isEmpty()
+                && layout.answers().isEmpty()
+                && contract.reading().marks().isEmpty();
     }
 
     static AuditedRows of(SliceBatch batch, TypedBatch typed, CellCheck cells) {
@@ -65,7 +78,8 @@ public final class AuditBatch {
                                                         .withPoint()))
                                         .toList())));
         if (layout.flatMap(TableLayout::statement).isPresent()
-                && context.table().filter(Table::sampled).isEmpty()) {
+                && context.table().filter(Table::sampled).isEmpty()
+                && !isLongList(layout.orElseThrow(), context.contract(), context.rowsOfFile())) {
             return new AuditedRows(RowTally.NONE, statement, List.of());
         }
         AuditedTable.Columns columns = AuditedColumns.of(
@@ -82,12 +96,8 @@ public final class AuditBatch {
                 tally, statement, Audit.checksOfRows(columns, rows.size() * (long) perLine < context.rowsOfFile()));
     }
 
-    /**
-     * Counts the rows of a batch again, after they were preprocessed.
-     *
-     * @param isChange whether the difference is a change of what the file has. A sign that another column gives is none
-     */
-    public static void recount(TypedBatch typed, boolean isChange) {
+    /** Counts the rows of a batch again, after signs and steps. The other lines of a statement are as written, so the difference is a change. */
+    public static void recount(TypedBatch typed) {
         List<Integer> amounts = AuditedColumns.amounts(
                 typed.context().contract(), typed.context().file().layout());
         typed.restate(statement -> {
@@ -96,14 +106,12 @@ public final class AuditBatch {
             List<Item> items = new ArrayList<>(statement.items());
             items.remove(before);
             items.add(after);
-            if (isChange) {
-                items.add(new Item(
-                        Kind.CHANGED,
-                        before.lines() - after.lines(),
-                        IntStream.range(0, amounts.size())
-                                .mapToObj(at -> before.amount(at).subtract(after.amount(at)))
-                                .toList()));
-            }
+            items.add(new Item(
+                    Kind.CHANGED,
+                    before.lines() - after.lines(),
+                    IntStream.range(0, amounts.size())
+                            .mapToObj(at -> before.amount(at).subtract(after.amount(at)))
+                            .toList()));
             return new Statement(statement.columns(), items);
         });
     }

@@ -3,12 +3,15 @@ package io.landfall.engine.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Statement.Kind;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** How the audit judges readings and answers, and what the statement has of the rows. The sums are worked out by hand. */
@@ -83,6 +86,20 @@ class AuditedReadingsTest {
                         .map(Statement.Item::lines))
                 .contains(1L);
         assertThat(reading.notes()).anyMatch(note -> note.contains("without proof") && note.contains("333.19"));
+    }
+
+    @Test
+    void aLongListIsAuditedToItsEndWhileItIsProcessed() throws IOException {
+        String rows = IntStream.range(0, 30_000)
+                .mapToObj(n -> "item " + n + ",2," + (100 + n * 7919 % 9_001) + ".25\n")
+                .collect(Collectors.joining());
+        Reading reading = Reading.of(SERIES, "Stock\nname,pieces,amount\n" + rows);
+
+        assertThat(reading.trial().checks().checks())
+                .filteredOn(check -> check.state() == Check.State.HOLDS)
+                .extracting(check -> check.detail().code())
+                .containsExactly("audit.window", "audit.compared");
+        assertThat(reading.trial().statement().orElseThrow().linesInFile()).isEqualTo(30_000);
     }
 
     @Test

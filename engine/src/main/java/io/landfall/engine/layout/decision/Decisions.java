@@ -54,7 +54,16 @@ public final class Decisions {
     private final List<Predicate<Question>> kept = new ArrayList<>();
     private List<Mark> marks = List.of();
     private String sheet = "";
+    private final List<Source> sources = new ArrayList<>();
     private DoubtPolicy policy = DoubtPolicy.OF_DRAFTS;
+
+    /** Where the outcome of a question comes from. The later ones say less about the lines at hand. */
+    public enum Source {
+        ANSWER,
+        /** An answer that was given for another file. */
+        LASTING_ANSWER,
+        ASSUMPTION
+    }
 
     /** Handles a question that has no answer yet. */
     public interface Asker {
@@ -180,6 +189,7 @@ public final class Decisions {
         if (given.isPresent()) {
             return given.get();
         }
+        sources.add(Source.ASSUMPTION);
         if (asks) {
             return asker.ask(question);
         }
@@ -209,8 +219,14 @@ public final class Decisions {
             throw new UnreadableFileException("refused", answered);
         }
         used.put(question.id(), given.get().value());
+        sources.add(surroundings.lasting().contains(question.id()) ? Source.LASTING_ANSWER : Source.ANSWER);
         note(answered);
         return Optional.of(given.get().value());
+    }
+
+    /** The source of each outcome so far, in order. */
+    public List<Source> sources() {
+        return List.copyOf(sources);
     }
 
     /** What is decided about the lines of a text or a sheet. */

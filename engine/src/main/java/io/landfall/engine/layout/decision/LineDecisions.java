@@ -7,17 +7,24 @@ import java.util.BitSet;
  *
  * @param marked left out by a mark or by the contract
  * @param answered left out by an answer
+ * @param likeAnswered left out by an answer that was given for another file
  * @param kept rows by a mark or an answer
- * @param sums left out as sums, by anyone
+ * @param weighed left out as sums, or by the outcome of a question. The audit alone does not make them rows
  * @param mustBeRows a constraint for the search, from the audit of an earlier one
  * @param mustBeLeftOut likewise
  */
 public record LineDecisions(
-        BitSet marked, BitSet answered, BitSet kept, BitSet sums, BitSet mustBeRows, BitSet mustBeLeftOut) {
+        BitSet marked,
+        BitSet answered,
+        BitSet likeAnswered,
+        BitSet kept,
+        BitSet weighed,
+        BitSet mustBeRows,
+        BitSet mustBeLeftOut) {
 
     /** Nothing is decided yet. */
     public LineDecisions() {
-        this(new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet());
+        this(new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet());
     }
 
     public static void add(BitSet lines, long line) {

@@ -5,6 +5,7 @@ import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.LeftOut.Kind;
 import io.landfall.contract.reading.Total;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.decision.Decisions.Source;
 import io.landfall.engine.layout.decision.LineDecisions;
 import io.landfall.engine.layout.mark.MarkedRows;
 import io.landfall.engine.layout.row.CellKind;
@@ -18,12 +19,13 @@ import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * Reads the records below a header as rows and lines that are left out.
@@ -70,6 +72,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
             return mayHaveSide && FormRows.isBeside(row, frame, shape) ? Optional.of(Role.NOTE) : Optional.empty();
         });
         Set<Line> given = Set.copyOf(body.where(line -> line.isFixed));
+        int askedBefore = decisions.sources().size();
         LineDoubts doubts = new LineDoubts(body, decisions);
         settleExtent(body, doubts, decisions);
         Evidence evidence = new Evidence(body);
@@ -82,14 +85,15 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         for (Breakdown breakdown : breakdowns) {
             decisions.check(breakdown.check(body));
         }
-        record(
-                body,
-                marked,
-                line -> line.isFixed
-                        && !given.contains(line)
-                        && !decisions.used().isEmpty(),
-                decided);
-        checkAssumedRows(body, given, decisions);
+        // The weakest source holds for all lines that the questions about this body have settled.
+        Source source = decisions.sources().stream()
+                .skip(askedBefore)
+                .max(Comparator.naturalOrder())
+                .orElse(Source.ASSUMPTION);
+        record(body, marked, line -> line.isFixed && !given.contains(line) ? source : Source.ASSUMPTION, decided);
+        if (source == Source.ASSUMPTION) {
+            checkAssumedRows(body, given, decisions);
+        }
         noteKeptTotal(body, decisions);
         Optional<Total> total = sampled ? stated.ofSample() : stated.total();
         count(body, marked.leftOut(), total);
@@ -104,14 +108,19 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         return new BodyReading(body.account, total);
     }
 
-    private static void record(Body body, MarkedRows marked, Predicate<Line> isAnswered, LineDecisions decided) {
+    private static void record(Body body, MarkedRows marked, Function<Line, Source> sources, LineDecisions decided) {
         marked.leftOut().keySet().forEach(line -> LineDecisions.add(decided.marked(), line));
         for (Line line : body.lines) {
-            if (marked.isData(line.number) || isAnswered.test(line)) {
-                LineDecisions.add(line.isRow() ? decided.kept() : decided.answered(), line.number);
+            Source source = sources.apply(line);
+            if (marked.isData(line.number) || source != Source.ASSUMPTION) {
+                LineDecisions.add(
+                        line.isRow()
+                                ? decided.kept()
+                                : source == Source.ANSWER ? decided.answered() : decided.likeAnswered(),
+                        line.number);
             }
-            if (line.role == Role.SUM) {
-                LineDecisions.add(decided.sums(), line.number);
+            if (line.role == Role.SUM || line.isFixed) {
+                LineDecisions.add(decided.weighed(), line.number);
             }
         }
     }
@@ -120,9 +129,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
     private static void checkAssumedRows(Body body, Set<Line> given, Decisions decisions) throws IOException {
         List<Line> sums = body.where(
                 line -> line.isRow() && line.isFixed && line.isProven && line.margin > 0 && !given.contains(line));
-        if (!sums.isEmpty()
-                && !decisions.policy().asksAboutContent()
-                && decisions.used().isEmpty()) {
+        if (!sums.isEmpty() && !decisions.policy().asksAboutContent()) {
             decisions.check(new Check(
                     Check.Kind.NO_SUMS_AMONG_ROWS,
                     Check.State.FAILS,

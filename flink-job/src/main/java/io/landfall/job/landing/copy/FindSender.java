@@ -13,8 +13,10 @@ import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.landing.Claim;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds out whose a file is, and reads it with the answers that are remembered for that sender. */
 public final class FindSender {
@@ -74,8 +76,10 @@ public final class FindSender {
 
     private CopiedFile inspect(CopiedFile file, Original original, Map<String, String> answers) throws IOException {
         try {
+            Set<String> lasting = new HashSet<>(answers.keySet());
+            lasting.removeAll(claim.ownAnswers().keySet());
             Surroundings around = new Surroundings(
-                    NamedPeriod.containing(contract, file.file().name()), stored);
+                    NamedPeriod.containing(contract, file.file().name()), stored, lasting);
             return file.inspected(
                     proofs.inspect(file.file(), new InspectContent(contract, rangeBytes, answers, around), original));
         } catch (UnreadableFileException e) {
