@@ -155,8 +155,10 @@ final class Twice {
         }
         double[] own = Stream.of(figures).mapToDouble(column -> column[row]).toArray();
         long stated = DoubleStream.of(own).filter(value -> Math.abs(value) > 0).count();
-        TotalLabel label = label(row);
-        boolean isUnlike = label != TotalLabel.NONE || lacksNames(row);
+        // A row that has its date and its other names may be called anything.
+        boolean lacksNames = lacksNames(row);
+        TotalLabel label = lacksNames || usual.orElseThrow().length < 2 ? label(row) : TotalLabel.NONE;
+        boolean isUnlike = label != TotalLabel.NONE || lacksNames;
         for (int column = 0; column < own.length && label != TotalLabel.SURE; column++) {
             own[column] = isListed(column, own[column]) ? Double.NaN : own[column];
         }
@@ -171,6 +173,8 @@ final class Twice {
             boolean isWhole = run.to() - run.from() == rows.size() - 1;
             double digits = run.digits() - (isWhole ? 0 : Math.log10(Math.max(1, run.parts())));
             double tries = Math.log10(isWhole ? 2 : (double) rowsOfFile);
+            // Two payments often add up to a third one.
+            boolean isPair = run.parts() == 2 && matched == 1;
             if (!run.missed().isEmpty() && run.missed().cardinality() >= matched) {
                 continue;
             }
@@ -178,11 +182,10 @@ final class Twice {
                 if (label == TotalLabel.SURE && matched == stated) {
                     found.add(rows.line(row));
                 }
-            } else if (isUnlike && (label == TotalLabel.SURE || digits >= Math.max(1, tries - 1))) {
+            } else if (isUnlike && (label == TotalLabel.SURE || digits >= Math.max(1, tries + (isPair ? 1 : -1)))) {
                 found.add(rows.line(row));
             } else if (2L * matched >= stated) {
-                // Two payments often add up to a third one.
-                if ((run.parts() > 2 || matched > 1) && digits - tries >= BEYOND_CHANCE && !hasOwnDate(row, run)) {
+                if (!isPair && digits - tries >= BEYOND_CHANCE && !hasOwnDate(row, run)) {
                     found.add(rows.line(row));
                 }
                 plain.merge(row, new Match(row, run, digits), (one, other) -> one.digits < other.digits ? other : one);

@@ -20,6 +20,7 @@ import io.landfall.engine.question.LineQuestions;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.Original;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>A reading that passes is taken.
  *   <li>Lost lines that look like rows, and that the search neither took for sums nor asked about, are rows in a second search. It is taken if it passes.
- *   <li>Otherwise one question names the lines in doubt. Under a contract that does not ask, the file is amber.
+ *   <li>Otherwise one question names the lost lines. Other faults make the file amber, as all do under a contract that does not ask.
  * </ol>
  */
 final class AuditedSearch {
@@ -50,7 +51,7 @@ final class AuditedSearch {
             return found.layout().orElseThrow();
         }
 
-        /** The faults about lines of a body, which another role for these lines would mend. */
+        /** The faults about lines of a body, which it would mend to take these lines as rows. */
         List<Finding> faults(Finding.Kind... kinds) {
             return audit.stream()
                     .flatMap(findings -> findings.of(kinds).stream())
@@ -63,8 +64,7 @@ final class AuditedSearch {
             SkippedLines skipped = new SkippedLines(table.lines().skipped());
             return table.entry() == fault.entry()
                     && table.syntax().sheet().equals(fault.sheet())
-                    && (fault.kind() == Finding.Kind.TWICE
-                            || fault.lines().stream().allMatch(skipped::contains));
+                    && fault.lines().stream().allMatch(skipped::contains);
         }
 
         /** Where the search has failed a check itself, the audit would only say the same again. */
@@ -126,24 +126,23 @@ final class AuditedSearch {
                         : Optional.empty());
     }
 
-    /** Asks about lost lines, or else about stored sums. The rows are those that this reading had to take. */
+    /** Asks about lost lines. The rows are those that this reading had to take. */
     private Reading asked(List<Container.Entry> data, Reading reading, List<Finding> rows) throws IOException {
         Decisions decisions = reading.decisions;
-        List<Finding> lost = reading.faults(Finding.Kind.LOST_ROWS, Finding.Kind.LOST);
-        List<Finding> doubts = lost.isEmpty() ? reading.faults(Finding.Kind.TWICE) : lost;
+        List<Finding> doubts = reading.faults(Finding.Kind.LOST_ROWS, Finding.Kind.LOST);
         if (doubts.isEmpty()
                 || !decisions.policy().asksAboutContent()
                 || decisions.policy().neverWaits()) {
             return reading;
         }
-        Question question = question(reading, doubts, !lost.isEmpty());
+        Question question = question(reading, doubts);
         boolean leavesOut = decisions.confirms(question);
         boolean isAnswered = decisions.used().containsKey(question.id());
         Decisions next = decisions;
         Inspection found = reading.found;
-        if (leavesOut == lost.isEmpty()) {
+        if (!leavesOut) {
             next = constrained(decisions.again(), rows, LineDecisions::mustBeRows);
-            constrained(next, doubts, leavesOut ? LineDecisions::mustBeLeftOut : LineDecisions::mustBeRows);
+            constrained(next, doubts, LineDecisions::mustBeRows);
             found = new LayoutSearch(contract, container, rangeBytes, next).inspect(data);
             next.given(question);
         }
@@ -159,37 +158,24 @@ final class AuditedSearch {
         return found.equals(reading.found) ? reading : audited(found, next);
     }
 
-    /** An answer holds for later files only if their lines in doubt have the same words. One about sums holds for no other. */
-    private Question question(Reading reading, List<Finding> doubts, boolean areLost) {
-        Statement statement = reading.audit.orElseThrow().statement();
-        List<Statement.Excerpt> shown = statement
+    /** An answer holds for later files only if they have as many lines in doubt, with the same words. */
+    private static Question question(Reading reading, List<Finding> doubts) {
+        List<Statement.Excerpt> shown = reading.audit
+                .orElseThrow()
+                .statement()
                 .item(Statement.Kind.UNPROVEN)
                 .map(Statement.Item::excerpts)
                 .orElse(List.of());
-        List<String> keys = areLost
-                ? shown.stream()
-                        .map(line -> String.join("|", line.cells()).replaceAll("[\\d.,\\s-]", ""))
-                        .toList()
-                : doubts.stream()
-                        .map(fault -> original.length() + ":" + fault.lines())
-                        .toList();
-        List<Long> lines = doubts.stream()
-                .flatMap(fault -> fault.lines().stream())
-                .sorted()
+        int count = doubts.stream().mapToInt(fault -> fault.lines().size()).sum();
+        List<String> keys = new ArrayList<>(reading.found.header());
+        keys.add(String.valueOf(count));
+        shown.forEach(line -> keys.add(String.join("|", line.cells()).replaceAll("[\\d.,\\s-]", "")));
+        List<String> named = shown.stream()
+                .limit(Math.min(count, LeftOut.MAX_NAMED))
+                .map(line -> line.line() + " (" + line.cells().get(0) + ")")
                 .toList();
-        String scope = Decisions.scope(Stream.of(reading.found.header(), keys, List.of(String.valueOf(lines.size())))
-                .flatMap(List::stream)
-                .toList());
-        Message named = areLost
-                ? Phrases.some(
-                        shown.stream()
-                                .limit(LeftOut.MAX_NAMED)
-                                .map(line -> line.line() + " (" + line.cells().get(0) + ")")
-                                .toList(),
-                        lines.size())
-                : Phrases.first(lines, LeftOut.MAX_NAMED);
         return LineQuestions.leaveOut(
-                areLost ? LineQuestions.Lines.LOST : LineQuestions.Lines.TWICE, scope, named, Advice.LEAVE_OUT);
+                LineQuestions.Lines.LOST, Decisions.scope(keys), Phrases.some(named, count), Advice.LEAVE_OUT);
     }
 
     private static Decisions constrained(

@@ -41,7 +41,7 @@ final class JudgedAnswers implements Decisions.Asker {
 
     /** The subjects of the questions whose answers differ only in which lines are rows, or which cells are filled. */
     private static final Pattern SUBJECTS = Pattern.compile(
-            "|sums|groups|highlighted|parts|rates|block|names|headings|blank|lists|whole|unproven|pages|lost|twice|continued|written-once|start|end");
+            "|sums|groups|highlighted|parts|rates|block|names|headings|blank|lists|whole|unproven|pages|lost|continued|written-once|start|end");
 
     private static final int MAX_LINES = 5;
     private static final int MAX_FIELDS = 6;
@@ -139,10 +139,8 @@ final class JudgedAnswers implements Decisions.Asker {
                                                 .filter(Result::agreesWithTotal)
                                                 .count()
                                         == 1));
-        // Where only the audit takes a row for a sum, the search has judged the same numbers otherwise.
-        if (proven.isPresent()
-                && question.recommended().equals(proven.map(Result::choice))
-                && !question.subject().equals("twice")) {
+
+        if (proven.isPresent() && question.recommended().equals(proven.map(Result::choice))) {
             return proven.get().choice.value();
         }
         List<Choice> choices = new ArrayList<>();

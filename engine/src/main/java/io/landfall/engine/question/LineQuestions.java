@@ -35,13 +35,11 @@ public final class LineQuestions {
         UNPROVEN,
         PAGES,
         /** The audit finds no proof that they are derived from rows. */
-        LOST,
-        /** The audit finds them to be sums. */
-        TWICE;
+        LOST;
 
         private Message text(Message lines) {
             return switch (this) {
-                case SUMS, TWICE -> Message.of("look.sums").with("lines", lines);
+                case SUMS -> Message.of("look.sums").with("lines", lines);
                 case GROUPS, HIGHLIGHTED -> Message.of("look.groups").with("lines", lines);
                 case PARTS -> Message.of("look.parts").with("lines", lines);
                 case RATES -> Message.of("look.rates").with("lines", lines);

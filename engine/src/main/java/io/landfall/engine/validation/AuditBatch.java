@@ -4,6 +4,7 @@ import io.landfall.audit.Audit;
 import io.landfall.audit.AuditedTable;
 import io.landfall.audit.RowTally;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Statement.Item;

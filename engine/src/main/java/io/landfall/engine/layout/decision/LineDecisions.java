@@ -11,20 +11,13 @@ import java.util.BitSet;
  * @param kept rows by a mark or an answer
  * @param weighed left out as sums, or by the outcome of a question. The audit alone does not make them rows
  * @param mustBeRows a constraint for the search, from the audit of an earlier one
- * @param mustBeLeftOut likewise
  */
 public record LineDecisions(
-        BitSet marked,
-        BitSet answered,
-        BitSet likeAnswered,
-        BitSet kept,
-        BitSet weighed,
-        BitSet mustBeRows,
-        BitSet mustBeLeftOut) {
+        BitSet marked, BitSet answered, BitSet likeAnswered, BitSet kept, BitSet weighed, BitSet mustBeRows) {
 
     /** Nothing is decided yet. */
     public LineDecisions() {
-        this(new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet());
+        this(new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet(), new BitSet());
     }
 
     public static void add(BitSet lines, long line) {

@@ -61,7 +61,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         PrintedLines printed = new PrintedLines(marked.others(whole), frame, shape, decisions);
         boolean mayHaveSide = !decisions.policy().neverWaits();
         Body body = new Body(printed.without(whole), frame, shape, row -> {
-            if (marked.leftOut().containsKey(row.line()) || LineDecisions.has(decided.mustBeLeftOut(), row.line())) {
+            if (marked.leftOut().containsKey(row.line())) {
                 return Optional.of(Role.NOTE);
             }
             if (marked.isData(row.line())
