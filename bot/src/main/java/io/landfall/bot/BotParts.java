@@ -124,13 +124,9 @@ final class BotParts {
         this.deliveries = new ReportDeliveries(messages, events, datasets, clock);
         this.hdfs = WebHdfsFiles.at(settings.webHdfs(), settings.hdfs());
         this.histories = new Histories(hdfs, datasets);
-        this.mails = new Mails(
-                database,
-                settings.mail(),
-                new OutboxDocuments(settings.outbox()),
-                hdfs,
-                new MailFailures(chats, messages),
-                clock);
+        MailFailures failures = new MailFailures(chats, messages);
+        OutboxDocuments documents = new OutboxDocuments(settings.outbox());
+        this.mails = new Mails(database, settings.mail(), documents, hdfs, failures, clock);
         this.persons = new Persons(settings.allowed(), clock);
         this.records = new CommandRecords(clock);
         this.pending = new PendingCommands(messages, events, records, clock);

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The audit of one table: a pass over its rows, a pass over its cells, and a verdict on each line that is in no row. */
 final class TableAudit {
@@ -25,6 +26,7 @@ final class TableAudit {
     private static final int MAX_LEFT = 250_000;
 
     private static final int MIN_STRAY_FIGURES = 6;
+    private static final int MIN_FIGURES_OF_STATISTICS = 5;
 
     final AuditedTable table;
     final ReadRows rows;
@@ -155,6 +157,13 @@ final class TableAudit {
     private void findLinesWithoutFigures(Surroundings around) {
         Set<List<String>> above = new HashSet<>();
         boolean follows = false;
+        // Below a table whose rows all have several figures, a line without any is a note.
+        boolean mayLackFigures = rows.figureFields.length < MIN_FIGURES_OF_STATISTICS
+                || IntStream.range(0, rows.slots())
+                        .anyMatch(slot -> Stream.of(rows.figures())
+                                        .filter(column -> !Double.isNaN(column[slot]))
+                                        .count()
+                                < MIN_FIGURES_OF_STATISTICS);
         for (int at = 0; at < lines.size(); at++) {
             LeftLine line = lines.get(at);
             follows = (follows || (line.place > 0 && (at == 0 || lines.get(at - 1).place < line.place)))
@@ -165,6 +174,7 @@ final class TableAudit {
                     && around.isInBody(at)
                     && line.stated().findAny().isEmpty()
                     && !above.contains(line.row.texts())
+                    && (line.place < rows.slots() || mayLackFigures)
                     && ((looks.namesARow(line.row, line.look, words(line) == 1)
                                     && (follows || isAmongRows)
                                     && !hasWordsForFigures(line))

@@ -31,6 +31,7 @@ final class Twice {
     private static final int SIGNED_WINDOW = 400;
     private static final int MAX_TURNOVER = 8;
     private static final int LAST_ROWS = 5;
+    private static final int MAX_SHARED_LABEL = 10;
 
     /** A figure of four digits. */
     private static final double MIN_SUM_BY_TEXT = 1e3;
@@ -157,7 +158,7 @@ final class Twice {
         long stated = DoubleStream.of(own).filter(value -> Math.abs(value) > 0).count();
         // A row that has its date and its other names may be called anything.
         boolean lacksNames = lacksNames(row);
-        TotalLabel label = lacksNames || usual.orElseThrow().length < 2 ? label(row) : TotalLabel.NONE;
+        TotalLabel label = lacksNames || usual.orElseThrow().length < 2 ? label(row, lacksNames) : TotalLabel.NONE;
         boolean isUnlike = label != TotalLabel.NONE || lacksNames;
         for (int column = 0; column < own.length && label != TotalLabel.SURE; column++) {
             own[column] = isListed(column, own[column]) ? Double.NaN : own[column];
@@ -243,8 +244,12 @@ final class Twice {
                                 && (days[row] != days[run.from()] || days[row] != days[run.to() - 1]));
     }
 
-    private TotalLabel label(int row) {
+    /** A word that many complete rows share is a name. If they are sums, they follow each other. */
+    private TotalLabel label(int row, boolean lacksNames) {
         return IntStream.of(Field.where(fields, field -> field.type() == Field.Type.TEXT))
+                .filter(field -> TotalLabel.of(rows.text(row, field).strip()) != TotalLabel.NONE)
+                .filter(field -> lacksNames
+                        || rows.rowsWith(field, rows.text(row, field)).count() <= MAX_SHARED_LABEL)
                 .mapToObj(field -> TotalLabel.of(rows.text(row, field).strip()))
                 .max(Comparator.naturalOrder())
                 .orElse(TotalLabel.NONE);

@@ -54,7 +54,7 @@ class TextShapesTest {
         DatasetContract contract = draft(text);
 
         assertThat(contract.columns().get(3).source()).isEqualTo("AMOUNT DUE");
-        assertThat(Reading.answered(contract, text, 0).rows())
+        assertThat(Reading.recommended(contract, text).rows())
                 .containsExactly(
                         "VOLVO KX 41|2025-03-11|DIESEL QUAY|71.40",
                         "FLEET|2025-03-12|PETROL|18.25",
