@@ -213,6 +213,53 @@ class BurdenOfProofTest {
     }
 
     @Test
+    void keepsATotalThatHasNoRowsAndIsPartOfTheSumAbove() throws IOException {
+        String text = """
+                branch,visits,loans,members
+                "Total, all branches",99312,57939,12631
+                "Harbour, total",17436,5127,2219
+                "City, total",69385,44906,8675
+                Market,35771,21904,4183
+                Station,20119,14346,2761
+                Castle,13495,8656,1731
+                "Islands, total",12491,7906,1737
+                """;
+
+        assertThat(firstCells(recommended(text)))
+                .containsExactly("Harbour, total", "Market", "Station", "Castle", "Islands, total");
+    }
+
+    @Test
+    void keepsAFirstRowThatIsCalledTotalAndHasFarMoreThanTheOthers() throws IOException {
+        String text = """
+                group,north,east,west
+                Total workforce,91374,88215,96733
+                Welders,1207,843,1519
+                Bakers,2843,1377,1952
+                Pilots,139,271,313
+                Nurses,4485,3938,4073
+                """;
+
+        assertThat(firstCells(recommended(text)))
+                .containsExactly("Total workforce", "Welders", "Bakers", "Pilots", "Nurses");
+    }
+
+    @Test
+    void keepsARowThatIsNearASumInOneOfManyColumns() throws IOException {
+        Random random = new Random(7);
+        StringBuilder text = new StringBuilder("run,a,b,c,d,e,f,g,h,i,j,seconds\n");
+        for (int run = 0; run <= 20; run++) {
+            text.append("Run ").append((char) ('A' + run));
+            text.append(",1".repeat(9)).append(',').append(500 + random.nextInt(400));
+            text.append(',')
+                    .append(run == 0 ? 15_000_940 : 749_935 + 10 * run + run % 3)
+                    .append('\n');
+        }
+
+        assertThat(recommended(text.toString()).rows()).hasSize(21);
+    }
+
+    @Test
     void leavesOutATargetThatLacksItsNamesAsTheMedianDoes() throws IOException {
         String text = """
                 school,survey,method,rate

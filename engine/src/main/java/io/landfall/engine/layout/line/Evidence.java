@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** Adds what the arithmetic shows to the signs of the lines, and lets the {@link Grammar} give them their roles. */
 final class Evidence implements Clues {
@@ -19,6 +21,7 @@ final class Evidence implements Clues {
             Sign.LARGE,
             Sign.SMALL,
             Sign.PART,
+            Sign.UNDIVIDED,
             Sign.AFTER_SUM,
             Sign.BELOW_SUM,
             Sign.BELOW_TOTAL,
@@ -38,6 +41,11 @@ final class Evidence implements Clues {
     private static final double FIRM = 2;
 
     private static final int MAX_COMPARED = 300;
+
+    /** A line has more than its rows list, rather than a wrong sum, if it is so many times as large in each of several columns. */
+    private static final double BEYOND_ROWS = 1.25;
+
+    private static final int MIN_COLUMNS_BEYOND = 3;
 
     private final Body body;
     private final List<Line> lines;
@@ -174,7 +182,25 @@ final class Evidence implements Clues {
                     .filter(part -> !part.isProven
                             && !part.hasAny(Sign.LACKS_NAMES, Sign.PARENT, Sign.TOTAL_WORD, Sign.SHARE, Sign.TAX))
                     .forEach(part -> part.set(Sign.PART, true));
+            if (sum.isHead()) {
+                signUndivided(sum);
+            }
         }
+    }
+
+    /** Only the last part of a sum above its parts can have rows that the sum does not cover. */
+    private void signUndivided(Sum sum) {
+        boolean hasLinesBeyond = IntStream.range(sum.last() + 1, lines.size())
+                .mapToObj(lines::get)
+                .filter(body::hasAmount)
+                .findFirst()
+                .filter(next -> !next.isProven)
+                .isPresent();
+        sum.parts().stream()
+                .mapToObj(part -> lines.get(sum.first() + part))
+                .filter(part -> !part.isProven && part.has(Sign.TOTAL_WORD) && part.has(Sign.NAMED))
+                .filter(part -> !part.has(Sign.SUM_FORMULA) && (part.index < sum.last() || !hasLinesBeyond))
+                .forEach(part -> part.set(Sign.UNDIVIDED, true));
     }
 
     private void signSum(Sum sum) {
@@ -216,10 +242,32 @@ final class Evidence implements Clues {
                 boolean isLarge = outweighs(line, -1) || outweighs(line, 1);
                 boolean isSetApart = line.hasAny(Sign.BOLD, Sign.PARENT, Sign.APART_AT_END, Sign.ABOVE_ORDER)
                         || (areNamelessRare && line.has(Sign.NO_NAME) && line.has(Sign.SPARSE));
-                line.set(Sign.LARGE, isLarge && !line.has(Sign.OWN_NAMES));
+                line.set(Sign.LARGE, isLarge && !line.has(Sign.OWN_NAMES) && !isBeyondItsRows(line));
                 line.set(Sign.SMALL, !isLarge && !isSetApart);
             }
         }
+    }
+
+    /** Whether a first line with only a word of totals to show has far more than all rows, so that they can't take its place. */
+    private boolean isBeyondItsRows(Line line) {
+        if (!line.has(Sign.NAMED)
+                || !line.has(Sign.AT_START)
+                || !line.has(Sign.TOTAL_AMONG_WORDS)
+                || line.hasAny(Sign.SUM_FORMULA, Sign.BOLD, Sign.PARENT)) {
+            return false;
+        }
+        List<Line> rows = lines.subList(line.index + 1, lines.size()).stream()
+                .filter(below -> !below.isProven && body.hasAmount(below))
+                .toList();
+        double[] ratios = IntStream.range(0, Math.min(body.figures.columns(), MAX_COMPARED))
+                .mapToDouble(column -> body.figures.value(line.index, column)
+                        / rows.stream()
+                                .mapToDouble(row -> body.figures.value(row.index, column))
+                                .filter(Double::isFinite)
+                                .sum())
+                .filter(Double::isFinite)
+                .toArray();
+        return ratios.length >= MIN_COLUMNS_BEYOND && DoubleStream.of(ratios).allMatch(ratio -> ratio > BEYOND_ROWS);
     }
 
     private boolean outweighs(Line line, int step) {

@@ -115,6 +115,8 @@ enum Sign {
     SMALL(-2.4, 0, 0),
     /** It is no sum, and a part of one. */
     PART(-2.5, 0, -2),
+    /** It is called a total, but has no rows of its own, and the sum above it needs its figures. */
+    UNDIVIDED(-8, 0, -2),
     /** It has a mean, a median, a deviation, a count or a change of the rows. */
     DERIVED(2.5, 0, 0),
     /** It stands below a sum, and has the share that some parts have in it, or that the sum has in the total. */

@@ -28,6 +28,9 @@ final class Level {
     /** Of a column that does not agree; it may have a price, a share or a code. */
     private static final double COST_OF_MISS = 0.4;
 
+    /** Where no column agrees exactly, each that is near makes up for so many other figures of the line. */
+    private static final int MAX_MISSES_OF_NEAR = 8;
+
     /** Of a run in which most lines have nothing in the agreeing columns. */
     private static final double COST_OF_IDLE_PARTS = 3;
 
@@ -196,10 +199,13 @@ final class Level {
 
     private Agreement agreement(int place, int from, int to, boolean mayMove, int missed) {
         List<Proof> proofs = new ArrayList<>();
+        int unexplained = 0;
         for (int column = 0; column < columns.length; column++) {
             int source = source(place, from, to, column, mayMove);
             if (source >= 0) {
                 proofs.add(proof(value(place, column), place, from, to, source));
+            } else if (Math.abs(value(place, column)) > 0) {
+                unexplained++;
             }
         }
         proofs.sort((one, other) -> Double.compare(other.evidence, one.evidence));
@@ -221,6 +227,9 @@ final class Level {
             parts += proof.parts;
         }
         evidence -= 5 * parts < 2 * Math.min(to - from, MAX_EXAMINED) ? COST_OF_IDLE_PARTS : 0;
+        if (exact == 0 && to - from > 1 && unexplained > MAX_MISSES_OF_NEAR * proofs.size()) {
+            return new Agreement(Math.min(evidence, 0), exact, missed);
+        }
         return new Agreement(to - from == 1 ? Math.min(evidence, MAX_OF_COPY) : evidence, exact, missed);
     }
 
