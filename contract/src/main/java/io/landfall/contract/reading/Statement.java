@@ -23,12 +23,18 @@ public record Statement(List<String> columns, List<Item> items) {
     /** So many lines of an item are kept with their cells. */
     public static final int MAX_EXCERPTS = 10;
 
+    /** The most columns of amounts. */
+    public static final int MAX_COLUMNS = 6;
+
     private static final int MAX_CELLS = 16;
     private static final int MAX_CELL_LENGTH = 60;
 
     /** Joins the items of each kind. */
     public Statement {
-        columns = List.copyOf(columns);
+        columns = columns.stream()
+                .limit(MAX_COLUMNS)
+                .map(title -> UntrustedText.line(title, MAX_CELL_LENGTH))
+                .toList();
         Map<Kind, Item> byKind = new EnumMap<>(Kind.class);
         items.stream()
                 .filter(item -> item.lines() > 0 || item.hasAmount())
@@ -83,7 +89,7 @@ public record Statement(List<String> columns, List<Item> items) {
 
         /** Copies the lists, and keeps the first excerpts. */
         public Item {
-            amounts = List.copyOf(amounts);
+            amounts = amounts.stream().limit(MAX_COLUMNS).toList();
             places = List.copyOf(places);
             excerpts = excerpts.stream().limit(MAX_EXCERPTS).toList();
         }
@@ -133,6 +139,7 @@ public record Statement(List<String> columns, List<Item> items) {
 
         /** Shortens the cells. */
         public Excerpt {
+            sheet = UntrustedText.line(sheet, MAX_CELL_LENGTH);
             cells = cells.stream()
                     .limit(MAX_CELLS)
                     .map(cell -> UntrustedText.line(cell, MAX_CELL_LENGTH))
@@ -174,12 +181,22 @@ public record Statement(List<String> columns, List<Item> items) {
                         .toList());
     }
 
-    /** As an event has it. The places of a large file may be long. */
+    /** As an event has it, which must fit into a message of Kafka: without places, and with fewer excerpts of lines that are not in doubt. */
     public Statement withoutPlaces() {
         return new Statement(
                 columns,
                 items.stream()
-                        .map(item -> new Item(item.kind, item.lines, item.amounts, List.of(), item.excerpts))
+                        .map(item -> new Item(
+                                item.kind,
+                                item.lines,
+                                item.amounts,
+                                List.of(),
+                                item.excerpts.stream()
+                                        .limit(
+                                                item.kind == Kind.UNPROVEN || item.kind == Kind.ANSWERED
+                                                        ? MAX_EXCERPTS
+                                                        : MAX_EXCERPTS / 2)
+                                        .toList()))
                         .toList());
     }
 }

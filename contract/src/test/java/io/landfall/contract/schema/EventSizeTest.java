@@ -9,10 +9,12 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Statement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -102,6 +104,22 @@ class EventSizeTest {
                 .hasSize(2_000);
     }
 
+    /** It has an item of each kind, where ten thousand would be joined into one. */
+    private static Statement largestStatement() {
+        List<String> texts = Collections.nCopies(100, LONG);
+        List<BigDecimal> amounts = Collections.nCopies(100, new BigDecimal("9".repeat(60)));
+        return new Statement(
+                texts,
+                Arrays.stream(Statement.Kind.values())
+                        .map(kind -> new Statement.Item(
+                                kind,
+                                Long.MAX_VALUE,
+                                amounts,
+                                List.of(new Statement.Place(0, LONG, LONG)),
+                                Collections.nCopies(100, new Statement.Excerpt(LONG, Long.MAX_VALUE, texts))))
+                        .toList());
+    }
+
     private static Object largest(Class<?> type) throws ReflectiveOperationException {
         RecordComponent[] components = type.getRecordComponents();
         Object[] values = new Object[components.length];
@@ -132,6 +150,9 @@ class EventSizeTest {
         }
         if (type == Message.class) {
             return Message.all(Collections.nCopies(3, Message.text(LONG.substring(0, 5_000))));
+        }
+        if (type == Statement.class) {
+            return largestStatement();
         }
         if (type == FileRef.class) {
             return FILE;

@@ -134,8 +134,7 @@ public final class Audit {
                     yield Kind.MARKED;
                 }
                 if (decided.answered().test(line.row.line())
-                        || (decided.likeAnswered().test(line.row.line())
-                                && (line.isUnlike || Looks.hasDerivedWord(line.row)))) {
+                        || (decided.likeAnswered().test(line.row.line()) && (line.isUnlike || line.isCalledDerived))) {
                     yield Kind.ANSWERED;
                 }
                 yield line.is(Verdict.OPEN) ? Kind.UNPROVEN : Kind.DIFFERING_SUMS;

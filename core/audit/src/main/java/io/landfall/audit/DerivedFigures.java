@@ -59,7 +59,7 @@ final class DerivedFigures {
         for (int round = 0; round < 2; round++) {
             int[] open = IntStream.range(0, lines.size())
                     .filter(at -> lines.get(at).is(Verdict.OPEN))
-                    .filter(at -> lines.get(at).isUnlike || Looks.hasDerivedWord(lines.get(at).row) || isInSummary(at))
+                    .filter(at -> lines.get(at).isUnlike || lines.get(at).isCalledDerived || isInSummary(at))
                     .limit(MAX_LINES)
                     .toArray();
             for (int at : open) {
@@ -101,7 +101,7 @@ final class DerivedFigures {
         LeftLine line = lines.get(at);
         boolean followsTotal =
                 isInSummary(at) && (line.isUnlike || line.stated().count() == 1);
-        if (line.isUnlike && Looks.hasDerivedWord(line.row)) {
+        if (line.isUnlike && line.isCalledDerived) {
             return line.look.namesStatistic() ? -1.5 : -0.5;
         }
         return followsTotal ? 0.5 : line.isUnlike ? BEYOND_CHANCE : 2 * BEYOND_CHANCE;
@@ -141,7 +141,9 @@ final class DerivedFigures {
     private static double digits(double figure, List<Double> derived) {
         double size = Math.abs(figure);
         double place = Cells.lastPlace(figure);
-        double tolerance = 0.51 * Math.min(1, Math.max(place, size > 100 ? 0.02 : 0)) + 1e-9 * size;
+        // A tax may be the sum of rounded taxes.
+        double tolerance =
+                0.51 * Math.min(1, Math.max(place, size > LONG_FIGURE ? 0.2 : size > 100 ? 0.02 : 0)) + 1e-9 * size;
         double[] near = derived.stream()
                 .mapToDouble(Math::abs)
                 .filter(each -> each > size / 2 && each < size * 2)
@@ -180,9 +182,8 @@ final class DerivedFigures {
             }
         }
         double[] figures = rows.figures()[column];
-        for (int back : place > 0 && Looks.hasDerivedWord(lines.get(at).row)
-                ? List.of(1, QUARTERS, MONTHS)
-                : List.<Integer>of()) {
+        for (int back :
+                place > 0 && lines.get(at).isCalledDerived ? List.of(1, QUARTERS, MONTHS) : List.<Integer>of()) {
             double change = place > back ? figures[place - 1] / figures[place - 1 - back] - 1 : Double.NaN;
             derived.addAll(List.of(change, 100 * change));
         }

@@ -10,11 +10,10 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Compares the stored values of one field with their cells, row by row, and finds those that are invented. */
@@ -25,8 +24,8 @@ final class InventedValues {
     private final List<Long> changed = new ArrayList<>();
     private final List<Long> filled = new ArrayList<>();
 
-    /** The lines whose dates are stored in each order, unless the spelling fixes one. */
-    private final Map<DateOrder, List<Long>> orders = new EnumMap<>(DateOrder.class);
+    /** The orders of day, month and year that give all stored dates so far. */
+    private final Set<DateOrder> orders = EnumSet.allOf(DateOrder.class);
 
     private String decimal = "";
     private Optional<Row> written = Optional.empty();
@@ -139,9 +138,10 @@ final class InventedValues {
                         .filter(own -> Math.abs(own.toEpochDay() - day.toEpochDay()) <= slack)
                         .isPresent())
                 .toList();
-        if (fitting.size() == 1) {
-            orders.computeIfAbsent(fitting.get(0), any -> new ArrayList<>()).add(row.line());
+        if (!fitting.isEmpty() && Collections.disjoint(orders, fitting)) {
+            return false;
         }
+        orders.retainAll(fitting.isEmpty() ? orders : fitting);
         hasWrittenDates |= row.type(field).isWritten();
         return !fitting.isEmpty()
                 || (row.type(field).isTime() && isSwapped(date.get(), day) && swapped.add(row.line()));
@@ -167,9 +167,6 @@ final class InventedValues {
         List<Long> wrong = new ArrayList<>(changed);
         // A spreadsheet that read the days up to 12 in the wrong order has left the other dates as texts.
         wrong.addAll(hasWrittenDates ? List.of() : swapped);
-        if (orders.size() > 1) {
-            wrong.addAll(Collections.min(orders.values(), Comparator.comparingInt(List::size)));
-        }
         if (!wrong.isEmpty()) {
             findings.add(invented(
                     wrong,
@@ -197,7 +194,7 @@ final class InventedValues {
      * their own row, they identify it; but a date may well have one row.
      */
     private boolean isWrittenOnce() {
-        boolean headsGroups = 3 * headsOfBlanks > heads || column.type() == Field.Type.DATE;
+        boolean headsGroups = (3 * headsOfBlanks > heads && filled.size() > 1) || column.type() == Field.Type.DATE;
         return !isFilledOtherwise
                 && 4 * repeats <= heads
                 && unfilled <= filled.size()

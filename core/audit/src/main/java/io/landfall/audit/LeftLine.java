@@ -10,6 +10,7 @@ final class LeftLine {
     final Row row;
     final Looks.Look look;
     final boolean isUnlike;
+    final boolean isCalledDerived;
 
     /** How many slots of rows are above it. */
     final int place;
@@ -44,7 +45,8 @@ final class LeftLine {
         this.row = row;
         this.look = looks.of(row);
         this.isUnlike = looks.isUnlike(look);
-        this.looksLikeARow = !isUnlike && !isAfterGap && !Looks.hasDerivedWord(row);
+        this.isCalledDerived = looks.isCalledDerived(row, look);
+        this.looksLikeARow = !isUnlike && !isAfterGap && !isCalledDerived;
         this.place = place;
         this.figures = figures;
         this.isAfterGap = isAfterGap;

@@ -25,6 +25,8 @@ final class Looks {
     private final int[] longest;
     private final int[] withDigits;
     private final Map<Object, Integer> traits = new HashMap<>();
+    private final BitSet haveMissingWords = new BitSet();
+    private boolean haveDerivedWords;
     private int rows;
 
     /**
@@ -45,9 +47,13 @@ final class Looks {
     /** Takes a stored row. */
     void add(Row row) {
         Look look = of(row, false);
+        haveDerivedWords |= rows < USUAL && hasDerivedWord(row);
         rows++;
         look.names.stream().forEach(field -> {
             filled[field]++;
+            if (rows <= USUAL && Vocabulary.isMissing(row.text(field))) {
+                haveMissingWords.set(field);
+            }
             withDigits[field] += hasDigit(row.text(field)) ? 1 : 0;
             longest[field] = Math.max(longest[field], row.text(field).length());
         });
@@ -84,7 +90,7 @@ final class Looks {
     private boolean misfits(Row row, int field) {
         return fields.get(field).type() == Field.Type.DATE
                 ? !Cells.isDate(row, field)
-                : Vocabulary.isMissing(row.text(field));
+                : !haveMissingWords.get(field) && Vocabulary.isMissing(row.text(field));
     }
 
     /**
@@ -102,7 +108,12 @@ final class Looks {
     }
 
     private boolean lacksNames(Look look) {
-        return IntStream.of(identifying).anyMatch(field -> 4 * filled[field] > 3 * rows && !look.names.get(field));
+        int[] usual = IntStream.of(identifying)
+                .filter(field -> 4 * filled[field] > 3 * rows)
+                .toArray();
+        long missing =
+                IntStream.of(usual).filter(field -> !look.names.get(field)).count();
+        return missing > 0 && 3 * missing >= usual.length;
     }
 
     private boolean isRare(Object trait) {
@@ -150,8 +161,13 @@ final class Looks {
         return text.chars().anyMatch(Character::isDigit);
     }
 
+    /** Whether a line has a word of derived lines, and is unlike the rows or has it unlike them. A unit may be a percent. */
+    boolean isCalledDerived(Row row, Look look) {
+        return hasDerivedWord(row) && (!haveDerivedWords || isUnlike(look));
+    }
+
     /** Whether a text says that its line is derived. That proves nothing, but makes a match likelier. */
-    static boolean hasDerivedWord(Row row) {
+    private static boolean hasDerivedWord(Row row) {
         return row.texts().stream()
                 .anyMatch(text -> text.contains("%")
                         || TotalLabel.of(text) != TotalLabel.NONE

@@ -2,6 +2,7 @@ package io.landfall.audit;
 
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.TotalLabel;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -32,8 +33,11 @@ final class OtherSheet {
     Optional<Row> firstOther = Optional.empty();
 
     private final TableAudit read;
-    private final Set<List<Double>> known = new HashSet<>();
+    /** The figures of the rows that were read, and those of the first ones with each of their texts. */
+    private final Set<List<?>> known = new HashSet<>();
+
     private final List<Row> titles = new ArrayList<>();
+    private boolean areAllNamed = true;
     private Optional<int[]> fieldOfCell = Optional.empty();
 
     OtherSheet(Grid cells, List<TableAudit> tables) throws IOException {
@@ -80,7 +84,7 @@ final class OtherSheet {
         List<Field> fields = read.table.columns().fields();
         return row.extent() <= fields.size()
                 && row.filled() > 2
-                && 4 * row.filled() >= 3 * fields.size()
+                && 4 * row.filled() >= 3 * Field.where(fields, field -> field.type() != Field.Type.UNREAD).length
                 && IntStream.range(0, fields.size())
                         .allMatch(field -> row.isBlank(field)
                                 || switch (fields.get(field).type()) {
@@ -122,6 +126,14 @@ final class OtherSheet {
     }
 
     private void remember(TableAudit table) {
+        areAllNamed &= table.rows.first().size() == table.rows.count();
+        for (ReadRows.Values row : table.rows.first().values()) {
+            List<Double> figures =
+                    key(IntStream.of(table.rows.figureFields).mapToDouble(field -> row.numbers()[field]));
+            Stream.of(row.texts())
+                    .filter(text -> !text.isEmpty())
+                    .forEach(text -> known.add(List.of(figures, Cells.key(text))));
+        }
         for (int slot = 0; slot < table.rows.slots(); slot++) {
             int row = slot;
             known.add(key(Stream.of(table.rows.figures()).mapToDouble(column -> column[row])));
@@ -143,7 +155,9 @@ final class OtherSheet {
                 .mapToDouble(field -> Cells.value(row, places[field], ".")
                         .map(BigDecimal::doubleValue)
                         .orElse(0.0)));
-        boolean isRow = !figures.isEmpty() && !known.contains(figures) && !Looks.hasDerivedWord(row);
+        boolean isRow = !figures.isEmpty()
+                && !isRepeated(row, places, figures)
+                && row.texts().stream().noneMatch(text -> TotalLabel.of(text) == TotalLabel.SURE);
         if (isRow && lost.size() < MAX_HELD) {
             lost.add(row);
         } else if (!figures.isEmpty()) {
@@ -154,6 +168,21 @@ final class OtherSheet {
     private void count(Row row) {
         others++;
         firstOther = firstOther.or(() -> Optional.of(row));
+    }
+
+    /** Small figures recur by chance, so most texts must agree too. */
+    private boolean isRepeated(Row row, int[] places, List<Double> figures) {
+        List<String> texts = IntStream.of(
+                        Field.where(read.table.columns().fields(), field -> field.type() == Field.Type.TEXT))
+                .filter(field -> areAllNamed && places[field] >= 0 && !row.isBlank(places[field]))
+                .mapToObj(field -> Cells.key(row.text(places[field])))
+                .toList();
+        return known.contains(figures)
+                && 3
+                                * texts.stream()
+                                        .filter(text -> known.contains(List.of(figures, text)))
+                                        .count()
+                        >= 2L * texts.size();
     }
 
     /** The cell of this sheet that has a field of the table, or -1. */

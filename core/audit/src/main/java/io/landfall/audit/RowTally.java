@@ -62,8 +62,7 @@ public record RowTally(
         }
         List<Long> foreign = without(ForeignRows.in(rows, fields, rowsBefore == 0), isDecided);
         if (!foreign.isEmpty()) {
-            faults.add(new Finding(
-                    Finding.Kind.FOREIGN, foreign, Message.of("audit.foreign").with("lines", Cells.lines(foreign))));
+            faults.add(foreign(foreign));
         }
         HiddenLines.in(rows, columns).ifPresent(faults::add);
         if (rowsBefore == 0) {
@@ -89,6 +88,11 @@ public record RowTally(
                 faults,
                 ends,
                 figures.stream().map(column -> sum(column, 0, rows.size())).toList());
+    }
+
+    static Finding foreign(List<Long> lines) {
+        return new Finding(
+                Finding.Kind.FOREIGN, lines, Message.of("audit.foreign").with("lines", Cells.lines(lines)));
     }
 
     private static List<Long> without(List<Long> lines, LongPredicate isDecided) {

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 final class SumProofs {
 
     private static final int MAX_LEADS = 6;
+    private static final int MAX_MOVED = 3;
 
     /** Bounds the work for a table with many such lines, in steps of the search. */
     private static final long BUDGET = 400_000_000;
@@ -96,14 +97,16 @@ final class SumProofs {
                         .thenComparingInt(run -> run.to() - run.from()));
     }
 
-    /** The figures of a line. A lone sum may also stand in another column than its parts. */
+    /** The figures of a line. A few sums may also stand in other columns than their parts. */
     private static List<double[]> placements(LeftLine line) {
         List<double[]> placements = new ArrayList<>(List.of(line.figures));
         int[] stated = line.stated().toArray();
-        for (int column = 0; line.isUnlike && stated.length == 1 && column < line.figures.length; column++) {
-            double[] moved = new double[line.figures.length];
-            moved[column] = line.figures[stated[0]];
-            placements.add(moved);
+        for (int own : line.isUnlike && stated.length <= MAX_MOVED ? stated : new int[0]) {
+            for (int column = 0; column < line.figures.length; column++) {
+                double[] moved = new double[line.figures.length];
+                moved[column] = line.figures[own];
+                placements.add(moved);
+            }
         }
         return placements;
     }
@@ -160,7 +163,12 @@ final class SumProofs {
             LeftLine line = lines.get(at);
             if (line.is(Verdict.OPEN)
                     && line.look.label() != TotalLabel.SURE
-                    && (line.isUnlike || line.run.isPresent())
+                    && (line.isUnlike
+                            || line.run
+                                    .filter(run -> isGroup(run)
+                                            && run.matched().cardinality()
+                                                    == line.stated().count())
+                                    .isPresent())
                     && line.stated().anyMatch(column -> covered[column].get(index))) {
                 line.verdict = Verdict.PROVEN;
             }

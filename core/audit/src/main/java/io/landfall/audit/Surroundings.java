@@ -85,6 +85,17 @@ final class Surroundings {
         return areYears || count;
     }
 
+    /** A heading may have a number to the left of its name, where rows have theirs. */
+    private boolean isNumberedHeading(LeftLine line) {
+        return line.isUnlike
+                && line.look.marks().bold()
+                && line.place < rows.slots()
+                && line.row.filled() == 2
+                && line.stated()
+                        .allMatch(column ->
+                                rows.figureFields[column] < line.look.names().nextSetBit(0));
+    }
+
     /** The spare lines of a form have only their running numbers. */
     private boolean hasOnlyItsNumber(LeftLine line) {
         return line.row.filled() == 1
@@ -124,6 +135,7 @@ final class Surroundings {
                                     && titles.contains(Cells.words(line.row)))
                             || hasCaptions(line)
                             || hasOnlyItsNumber(line)
+                            || isNumberedHeading(line)
                             || isOwnHeader(line.row)
                             || (line.place == 0
                                     && line.stated()

@@ -39,6 +39,7 @@ final class TableAudit {
     private final Looks looks;
     private final List<InventedValues> values;
     private final int[] unreadFigures;
+    private final List<Long> headers = new ArrayList<>();
     private boolean hasUnreadable;
 
     TableAudit(AuditedTable table) throws IOException {
@@ -64,6 +65,9 @@ final class TableAudit {
         readCells();
         values.forEach(field -> faults.addAll(field.findings(table.decided().fills())));
         judge();
+        if (!headers.isEmpty() && faults.stream().noneMatch(fault -> fault.kind() == Finding.Kind.FOREIGN)) {
+            faults.add(RowTally.foreign(headers));
+        }
     }
 
     private void readCells() throws IOException {
@@ -103,6 +107,9 @@ final class TableAudit {
     private void compare(Row row) {
         Optional<ReadRows.Values> stored = Optional.ofNullable(rows.first().get(row.line()));
         stored.ifPresent(any -> looks.add(row));
+        if (stored.isPresent() && hasOnlyNames(row) && !table.decided().rows().test(row.line())) {
+            headers.add(row.line());
+        }
         for (int field = 0; field < fields.size(); field++) {
             if (fields.get(field).type() != Field.Type.UNREAD) {
                 values.get(field).add(row, rows.hasValue(row.line(), field), stored);
@@ -113,6 +120,17 @@ final class TableAudit {
                 unreadFigures[field]++;
             }
         }
+    }
+
+    /** Whether a stored row has no figure or date, and several different words in their place. */
+    private boolean hasOnlyNames(Row row) {
+        return IntStream.of(rows.figureFields).noneMatch(field -> rows.hasValue(row.line(), field))
+                && IntStream.of(rows.figureFields)
+                                .filter(field -> Cells.isWord(row, field))
+                                .mapToObj(row::text)
+                                .distinct()
+                                .count()
+                        > 2;
     }
 
     private void addRejected(List<Row> rejected) {

@@ -62,7 +62,7 @@ class AuditTest {
                 Parks|Birkett|733.19
                 -Roads Total|Colley|733.19
                 Parks|Dunne|48.00
-                """)).containsExactly("LOST [4]");
+                """)).containsExactly("LOST_ROWS [4]");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.TableLayout;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,6 @@ import java.util.stream.Stream;
 
 /** What the audit learns from a contract. */
 public final class AuditedColumns {
-
-    private static final int MAX_AMOUNTS = 6;
 
     private AuditedColumns() {}
 
@@ -30,7 +29,7 @@ public final class AuditedColumns {
                 .filter(index -> index >= 0
                         && contract.columns().get(index).type().isNumber()
                         && contract.columns().get(index).fromName().isEmpty())
-                .limit(MAX_AMOUNTS)
+                .limit(Statement.MAX_COLUMNS)
                 .toList();
     }
 
