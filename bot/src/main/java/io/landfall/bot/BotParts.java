@@ -39,7 +39,7 @@ import io.landfall.bot.status.OwedFiles;
 import io.landfall.bot.totals.DatasetRemarks;
 import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.bot.totals.KeptTotals;
-import io.landfall.bot.upgrade.FollowAudits;
+import io.landfall.bot.upgrade.audit.FollowAudits;
 import io.landfall.bot.upload.FreeSpace;
 import io.landfall.bot.upload.InboxFolder;
 import io.landfall.bot.upload.SenderInbox;

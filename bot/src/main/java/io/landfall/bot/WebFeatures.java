@@ -49,7 +49,7 @@ import io.landfall.bot.sheet.SheetPages;
 import io.landfall.bot.status.HealthRoute;
 import io.landfall.bot.status.SystemPage;
 import io.landfall.bot.table.TablePages;
-import io.landfall.bot.upgrade.AuditPage;
+import io.landfall.bot.upgrade.audit.AuditPage;
 import io.landfall.bot.upload.Uploads;
 import io.landfall.bot.web.Pages;
 import io.landfall.bot.web.WebFeature;

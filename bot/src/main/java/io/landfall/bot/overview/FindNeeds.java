@@ -10,7 +10,7 @@ import io.landfall.bot.file.ShownQuestion;
 import io.landfall.bot.file.ShownState;
 import io.landfall.bot.question.OpenQuestions;
 import io.landfall.bot.schedule.MissingFiles;
-import io.landfall.bot.upgrade.FollowAudits;
+import io.landfall.bot.upgrade.audit.FollowAudits;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.reading.Question;
 import java.util.ArrayList;

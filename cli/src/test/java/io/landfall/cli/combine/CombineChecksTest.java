@@ -58,7 +58,7 @@ class CombineChecksTest {
         assertThat(result.get("warnings")).singleElement().asString().contains("march.csv", "20.25 of 'amount'");
         assertThat(combine("in", "--out", "all.csv", "--contract", "sales.odcs.yaml"))
                 .contains(
-                        "  no row is a sum of others: passed for 1 file\n",
+                        "  no row is a sum of others: passed for 2 files\n",
                         "  no figures are left out: passed for 2 files\n",
                         "file's total: failed for march.csv\n")
                 .containsOnlyOnce("20.25 of 'amount'");

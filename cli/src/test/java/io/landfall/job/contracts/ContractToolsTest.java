@@ -127,7 +127,8 @@ class ContractToolsTest {
         assertThat(out()).containsOnlyOnce("do not add up").contains("Check failed: the stored rows do not add up");
         assertThat(run("try", "pumps.odcs.yaml", "later.csv", "--yes", "--json"))
                 .isZero();
-        assertThat(out()).contains("\"checks\":[{\"kind\":\"own-total\",\"state\":\"fails\",\"detail\":\"line 4");
+        assertThat(out())
+                .contains("\"checks\":[{\"kind\":\"own-total\",\"state\":\"fails\",\"detail\":\"the stored rows");
     }
 
     @Test

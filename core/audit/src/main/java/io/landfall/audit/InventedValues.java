@@ -27,6 +27,7 @@ final class InventedValues {
     /** The orders of day, month and year that give all stored dates so far. */
     private final Set<DateOrder> orders = EnumSet.allOf(DateOrder.class);
 
+    private final List<Long> ordering = new ArrayList<>();
     private String decimal = "";
     private Optional<Row> written = Optional.empty();
     private Optional<ReadRows.Values> above = Optional.empty();
@@ -139,9 +140,14 @@ final class InventedValues {
                         .isPresent())
                 .toList();
         if (!fitting.isEmpty() && Collections.disjoint(orders, fitting)) {
+            // Either this date or those that have set the order are wrong.
+            changed.addAll(ordering);
+            ordering.clear();
             return false;
         }
-        orders.retainAll(fitting.isEmpty() ? orders : fitting);
+        if (!fitting.isEmpty() && orders.retainAll(fitting)) {
+            ordering.add(row.line());
+        }
         hasWrittenDates |= row.type(field).isWritten();
         return !fitting.isEmpty()
                 || (row.type(field).isTime() && isSwapped(date.get(), day) && swapped.add(row.line()));

@@ -77,6 +77,13 @@ final class Looks {
                 label = own.compareTo(label) > 0 ? own : label;
             }
         }
+        // A line that has its date and several other names may be called anything.
+        if (mayMisfit
+                && label == TotalLabel.SURE
+                && usual().length > 2
+                && IntStream.of(usual()).allMatch(names::get)) {
+            label = TotalLabel.POSSIBLE;
+        }
         RowMarks marks = row.marks();
         int indent = marks.indent() + RowLabels.indent(row, 0) + RowLabels.indent(row, 1);
         return new Look(
@@ -108,12 +115,17 @@ final class Looks {
     }
 
     private boolean lacksNames(Look look) {
-        int[] usual = IntStream.of(identifying)
-                .filter(field -> 4 * filled[field] > 3 * rows)
-                .toArray();
+        int[] usual = usual();
         long missing =
                 IntStream.of(usual).filter(field -> !look.names.get(field)).count();
         return missing > 0 && 3 * missing >= usual.length;
+    }
+
+    /** The identifying fields that most rows fill. */
+    private int[] usual() {
+        return IntStream.of(identifying)
+                .filter(field -> 4 * filled[field] > 3 * rows)
+                .toArray();
     }
 
     private boolean isRare(Object trait) {

@@ -128,16 +128,27 @@ final class OtherSheet {
     private void remember(TableAudit table) {
         areAllNamed &= table.rows.first().size() == table.rows.count();
         for (ReadRows.Values row : table.rows.first().values()) {
-            List<Double> figures =
-                    key(IntStream.of(table.rows.figureFields).mapToDouble(field -> row.numbers()[field]));
+            List<Double> figures = key(IntStream.of(table.rows.figureFields)
+                    .filter(field -> isShared(table, field))
+                    .mapToDouble(field -> row.numbers()[field]));
             Stream.of(row.texts())
                     .filter(text -> !text.isEmpty())
                     .forEach(text -> known.add(List.of(figures, Cells.key(text))));
         }
         for (int slot = 0; slot < table.rows.slots(); slot++) {
             int row = slot;
-            known.add(key(Stream.of(table.rows.figures()).mapToDouble(column -> column[row])));
+            known.add(key(IntStream.range(0, table.rows.figureFields.length)
+                    .filter(column -> isShared(table, table.rows.figureFields[column]))
+                    .mapToDouble(column -> table.rows.figures()[column][row])));
         }
+    }
+
+    /** Whether this sheet has a field of a table. It may repeat the rows with fewer columns. */
+    private boolean isShared(TableAudit table, int field) {
+        List<Field> own = read.table.columns().fields();
+        return IntStream.range(0, own.size())
+                .anyMatch(each -> cellOf(each) >= 0
+                        && own.get(each).equals(table.table.columns().fields().get(field)));
     }
 
     private static List<Double> key(DoubleStream figures) {

@@ -42,7 +42,7 @@ final class OwnTotal {
         List<LeftLine> wrong = lines.stream()
                 .filter(line -> line.is(Verdict.DIFFERS)
                         || (line.is(Verdict.PROVEN)
-                                && isClaimed(line)
+                                && (isClaimed(line) || line.look.label() != TotalLabel.NONE)
                                 && missed(line).findAny().isPresent()))
                 .filter(line -> !audit.table.decided().marked().test(line.row.line()))
                 .toList();

@@ -127,6 +127,10 @@ final class ReadRows {
         return field < present.length && present[field].get((int) line);
     }
 
+    long lastLine() {
+        return lastLine;
+    }
+
     long count() {
         return count;
     }

@@ -107,7 +107,7 @@ public record RowTally(
         return Double.isFinite(sum) ? sum : 0;
     }
 
-    private static Optional<Finding> twice(List<Long> lines) {
+    static Optional<Finding> twice(List<Long> lines) {
         return Optional.of(lines)
                 .filter(any -> !lines.isEmpty())
                 .map(any -> new Finding(

@@ -16,6 +16,11 @@ final class RunningSums {
     /** What adding in binary floating point may lose, relative to the running sum. */
     private static final double NOISE = 1e-13;
 
+    /** How far a figure may be from a sum that it misses, as the logarithm of their ratio. The mean of a pair is not much further. */
+    private static final double NEAR = 0.5;
+
+    private static final double NEAR_OF_PAIR = 0.02;
+
     private final double[][] sums;
     private final int[][] parts;
     private final double[] units;
@@ -118,7 +123,7 @@ final class RunningSums {
                 most = Math.max(most, count);
                 best = Math.max(best, digits);
                 all += seen.add(figure) ? Math.max(digits, 0.3) : 0;
-            } else if (count > 2 && figure / sum > 0.6 && figure / sum < 1 / 0.6) {
+            } else if (count > 1 && Math.abs(Math.log(figure / sum)) < (count > 2 ? NEAR : NEAR_OF_PAIR)) {
                 missed.set(column);
             }
         }

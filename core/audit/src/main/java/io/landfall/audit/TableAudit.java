@@ -26,6 +26,9 @@ final class TableAudit {
     private static final int MAX_LEFT = 250_000;
 
     private static final int MIN_STRAY_FIGURES = 6;
+    private static final int MIN_COLUMNS_OF_DIFFERENCE = 3;
+    private static final int MAX_ROWS_OF_BALANCE = 500;
+    private static final int MIN_BALANCE = 100;
     private static final int MIN_FIGURES_OF_STATISTICS = 5;
 
     final AuditedTable table;
@@ -168,7 +171,33 @@ final class TableAudit {
         findLinesWithoutFigures(around);
         findStrayFigures(around);
         findUnreadColumns(around);
+        findStoredDifference();
         new OwnTotal(this, sums, hasUnreadable).check();
+    }
+
+    /** The last row may be a balance: another row less a sum that is left out, in each of several columns. */
+    private void findStoredDifference() {
+        double[][] figures = rows.figures();
+        int last = rows.slots() - 1;
+        if (figures.length < MIN_COLUMNS_OF_DIFFERENCE
+                || last < 0
+                || last > MAX_ROWS_OF_BALANCE
+                || !table.columns().mayHaveSums()) {
+            return;
+        }
+        boolean isDifference = lines.stream()
+                .filter(line -> line.is(Verdict.PROVEN))
+                .anyMatch(sum -> IntStream.range(0, last)
+                        .anyMatch(other -> IntStream.range(0, figures.length)
+                                .allMatch(column -> Math.abs(figures[column][last]) > MIN_BALANCE
+                                        && Math.abs(Math.abs(figures[column][other] - sum.figures[column])
+                                                        - Math.abs(figures[column][last]))
+                                                <= 1)));
+        // The two parts of a sum are each such a difference.
+        boolean isPart = lines.stream().flatMap(line -> line.run.stream()).anyMatch(run -> run.to() == rows.slots());
+        if (isDifference && !isPart && !table.decided().rows().test(rows.lastLine())) {
+            RowTally.twice(List.of(rows.lastLine())).ifPresent(faults::add);
+        }
     }
 
     /** A line without figures is lost if it has the names of a row, or continues the first column without heading any row. */

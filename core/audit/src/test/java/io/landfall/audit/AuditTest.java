@@ -143,6 +143,20 @@ turnover|D|123.14
     }
 
     @Test
+    void namesAStoredBalanceAndASubtotalThatIsOffInOneColumn() throws IOException {
+        String table = """
+Name|A#|B#|C#
+-Total assets|3500|4100|5200
+cash|1200|1400|2100
+stock|2300|2700|3100
+debts|9870|8760|7650
+""";
+
+        assertThat(faults(table + "net debt|6370|4660|2450")).containsExactly("TWICE [6]");
+        assertThat(faults(table.replace("5200", "5230"))).containsExactly("OWN_TOTAL [2]");
+    }
+
+    @Test
     void twoPaymentsMayAddUpToAThird() throws IOException {
         assertThat(faults("Name|Amount#\na|17.35\nb|410.25\nc|977.13\nd|1387.38\ne|61.06"))
                 .isEmpty();

@@ -1,4 +1,4 @@
-package io.landfall.bot.upgrade;
+package io.landfall.bot.upgrade.audit;
 
 import io.landfall.bot.database.Database;
 import io.landfall.bot.database.Transaction;

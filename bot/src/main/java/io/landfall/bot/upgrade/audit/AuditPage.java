@@ -1,4 +1,4 @@
-package io.landfall.bot.upgrade;
+package io.landfall.bot.upgrade.audit;
 
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
