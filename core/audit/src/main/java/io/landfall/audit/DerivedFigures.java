@@ -27,6 +27,7 @@ final class DerivedFigures {
     private static final int MAX_LINES = 2_000;
     private static final int MAX_COLUMNS = 40;
     private static final int MAX_GROUPS = 100;
+    private static final int MANY_FIGURES = 6;
 
     /** A figure of five digits. */
     private static final double LONG_FIGURE = 1e4;
@@ -91,8 +92,8 @@ final class DerivedFigures {
                 .max(Comparator.comparingDouble(
                         each -> Math.abs(line.figures[stated[each]]) / Cells.lastPlace(line.figures[stated[each]])))
                 .orElseThrow();
-        boolean agrees =
-                4 * matched >= 3L * stated.length || (2 * matched >= stated.length && Double.isFinite(digits[longest]));
+        boolean agrees = (matched >= MANY_FIGURES && 4 * matched >= 3L * stated.length)
+                || (2 * matched >= stated.length && Double.isFinite(digits[longest]));
         return agrees && DoubleStream.of(digits).filter(Double::isFinite).sum() >= needed(at);
     }
 
@@ -254,8 +255,12 @@ final class DerivedFigures {
             if (near.is(Verdict.PROVEN) && near.place == lines.get(at).place) {
                 inColumn.add(near.figures[column]);
                 near.stated().limit(MAX_COLUMNS).forEach(each -> wholes.add(near.figures[each]));
-            } else if (other != at && near.isUnlike && !inColumn.isEmpty()) {
-                // An opening and a closing balance differ by the sum of the rows.
+            } else if (Math.abs(near.place - lines.get(at).place) == rows.slots()
+                    && near.isUnlike
+                    && near.look.label() == TotalLabel.NONE
+                    && lines.get(at).look.label() == TotalLabel.NONE
+                    && !inColumn.isEmpty()) {
+                // An opening and a closing balance differ by the sum of the rows. So do a total and a lost row.
                 derived.addAll(List.of(near.figures[column] + inColumn.get(0), near.figures[column] - inColumn.get(0)));
             }
         }

@@ -93,6 +93,12 @@ class AuditTest {
     }
 
     @Test
+    void aLostRowAndItsTotalDoNotProveEachOther() throws IOException {
+        assertThat(faults("Name|Unit|Amount#\n-tea||3059.25\nrum|box|4189.02\nfig|box|13090.56\n-Total||20338.83"))
+                .containsExactly("OWN_TOTAL [5]", "LOST [2]");
+    }
+
+    @Test
     void aPersonExplainsALineAndTheStatementKeepsIt() throws IOException {
         Findings found = new TypedTable(GOODS + "-Target|80|2000")
                 .audit(new Decided(line -> false, line -> line == 7, line -> false, line -> false, false, false));

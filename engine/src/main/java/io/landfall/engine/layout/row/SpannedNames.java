@@ -65,7 +65,7 @@ public final class SpannedNames {
         }
         int time = frame.shape().kinds().indexOf(CellKind.TIME);
         return taker -> body.read(row -> {
-            boolean isTotal = time >= 0 && !row.isBlank(time)
+            boolean isTotal = (time >= 0 && !row.isBlank(time))
                     ? CellKind.of(row, time) == CellKind.TEXT
                     : Remarks.labelField(row) >= 0;
             return taker.take(isTotal ? moved(row, amounts) : row);
