@@ -55,7 +55,10 @@ final class OwnTotal {
                     wrong.stream().map(line -> line.row.line()).toList(),
                     differences(wrong)));
         } else if (!proven.isEmpty()) {
-            audit.checks.add(new Check(Check.Kind.OWN_TOTAL, Check.State.HOLDS));
+            audit.checks.add(new Check(
+                    Check.Kind.OWN_TOTAL,
+                    Check.State.HOLDS,
+                    proven.stream().anyMatch(this::isWhole) ? Message.NONE : Message.of("audit.subtotals")));
             checkExtent(proven);
         }
         // A row may be a sum by chance. The total of all rows shows that the file counts it.

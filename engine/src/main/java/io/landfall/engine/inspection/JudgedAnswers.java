@@ -81,8 +81,12 @@ final class JudgedAnswers implements Decisions.Asker {
                     .orElse(0L);
         }
 
+        /** The check has a detail if only subtotals agree. */
         boolean agreesWithTotal() {
-            return has(Check.State.HOLDS, check -> check.kind() == Check.Kind.OWN_TOTAL);
+            return has(
+                    Check.State.HOLDS,
+                    check -> check.kind() == Check.Kind.OWN_TOTAL
+                            && check.detail().isEmpty());
         }
     }
 
