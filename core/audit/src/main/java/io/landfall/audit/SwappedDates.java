@@ -3,6 +3,7 @@ package io.landfall.audit;
 import io.landfall.contract.message.Message;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -18,6 +19,9 @@ final class SwappedDates {
     private static final int MAX_ROWS = 5_000;
     private static final int MONTHS = 12;
     private static final int SHORTEST_MONTH = 28;
+
+    /** How often all strays may fall into the months of the others by chance, when they are swapped. */
+    private static final double CHANCE = 0.01;
 
     /** Days from 1970 that {@link LocalDate} can hold with ease. */
     private static final double MAX_DAY = 1e6;
@@ -56,13 +60,15 @@ final class SwappedDates {
                 && !YearMonth.from(day).isAfter(YearMonth.from(clear.get(clear.size() - 1)));
         List<LocalDate> strays =
                 firstLines.keySet().stream().filter(isInside.negate()).toList();
+        long months = 1
+                + ChronoUnit.MONTHS.between(YearMonth.from(clear.get(0)), YearMonth.from(clear.get(clear.size() - 1)));
         // Dates that run on into the next month are no strays.
         boolean areSwapped = strays.stream().map(YearMonth::from).distinct().count() > 1
                 && strays.stream()
                         .allMatch(day ->
                                 isInside.test(LocalDate.of(day.getYear(), day.getDayOfMonth(), day.getMonthValue())))
                 && 3 * strays.size() >= firstLines.size() - clear.size()
-                && 3 * clear.stream().map(YearMonth::from).distinct().count() <= MONTHS;
+                && Math.pow((double) months / MONTHS, strays.size()) < CHANCE;
         if (!areSwapped) {
             return Optional.empty();
         }
