@@ -110,7 +110,9 @@ final class TableAudit {
     private void compare(Row row) {
         Optional<ReadRows.Values> stored = Optional.ofNullable(rows.first().get(row.line()));
         stored.ifPresent(any -> looks.add(row));
-        if (stored.isPresent() && hasOnlyNames(row) && !table.decided().rows().test(row.line())) {
+        if (stored.isPresent()
+                && (hasOnlyNames(row) || endsTheNames(row))
+                && !table.decided().rows().test(row.line())) {
             headers.add(row.line());
         }
         for (int field = 0; field < fields.size(); field++) {
@@ -134,6 +136,16 @@ final class TableAudit {
                                 .distinct()
                                 .count()
                         > 2;
+    }
+
+    /** The last line of a header may have only a few figures, such as rates of tax, that the names of their columns end with. */
+    private boolean endsTheNames(Row row) {
+        return rows.slotsBefore(row.line()) == 0
+                && row.filled() > 1
+                && IntStream.range(0, row.size())
+                        .filter(field -> !row.isBlank(field))
+                        .allMatch(field -> field < fields.size()
+                                && Cells.key(fields.get(field).name()).endsWith(Cells.key(row.text(field))));
     }
 
     private void addRejected(List<Row> rejected) {
