@@ -76,9 +76,7 @@ final class PageTrial {
 
         browser.driver().get(page.resolve("/files").toString());
         browser.await("tr.stored a", name).click();
-        assertThat(browser.await("#statement .counted .count").getText())
-                .contains("60")
-                .doesNotContain("57");
+        assertThat(browser.await("#statement .counted").getText()).containsPattern("60 (rows|строк)");
         browser.await(".sample td", name + " 1");
         browser.screenshot("stored-" + language);
 
