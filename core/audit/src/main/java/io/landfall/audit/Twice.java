@@ -30,6 +30,7 @@ final class Twice {
     private static final int MAX_LEADS = 3;
     private static final int SIGNED_WINDOW = 400;
     private static final int MAX_TURNOVER = 8;
+    private static final int MIN_ROUNDED = 100;
     private static final int LAST_ROWS = 5;
     private static final int MAX_SHARED_LABEL = 10;
 
@@ -123,11 +124,13 @@ final class Twice {
     private int[] candidates(double[] column, int step, boolean isLong) {
         int size = rows.size();
         boolean isSigned = !isLong && Arrays.stream(column, 0, size).anyMatch(value -> value < 0);
-        double near = isLong ? 0.006 : 2;
-        double least = isLong ? 100 : near; // a smaller figure has too few digits
+
+        double least = isLong ? MIN_ROUNDED : 1; // a smaller figure has too few digits
         IntStream.Builder found = IntStream.builder();
         for (int row = 0; row < size; row++) {
             double figure = column[row];
+            // A whole number may be a rounded sum.
+            double near = isLong ? 0.006 : (Math.abs(figure) >= MIN_ROUNDED && figure == Math.rint(figure)) ? 2 : 0.06;
             double most = Math.abs(figure) + near;
             double sum = 0;
             double turnover = 0;
@@ -147,11 +150,14 @@ final class Twice {
             }
         }
         // A total of all rows may be far beyond the window for negative parts.
-        return (size > 2 ? found.add(step < 0 ? size - 1 : 0) : found).build().toArray();
+        return (isSigned && size > SIGNED_WINDOW ? found.add(step < 0 ? size - 1 : 0) : found)
+                .build()
+                .toArray();
     }
 
     private void judge(int row, int lead, int step, Map<Integer, Match> plain, Set<Long> found) {
-        if (Double.isNaN(figures[lead][row]) || figures[lead][row] == 0) {
+        if (Double.isNaN(figures[lead][row])
+                || Math.abs(figures[lead][row]) < (lead == 0 ? Double.MIN_VALUE : MIN_ROUNDED)) {
             return;
         }
         double[] own = Stream.of(figures).mapToDouble(column -> column[row]).toArray();
