@@ -139,9 +139,15 @@ final class SumProofs {
         if (line.isUnlike) {
             return run.parts() > 1 ? evidence(run) >= (isGroup(run) && agreesMostly(line, run) ? 0 : 2) : isWhole;
         }
-        // Two payments often add up to a third one.
-        boolean isPair = run.parts() == 2 && run.matched().cardinality() == 1 && !isGroup(run);
-        return run.parts() > 1 && !isPair && agreesMostly(line, run) && evidence(run) >= (isWhole ? 1 : BEYOND_CHANCE);
+        // Two payments often add up to a third one, and so do their taxes. A line with all of several names needs a
+        // whole group.
+        boolean mayBeChance = !isGroup(run)
+                && ((run.parts() == 2 && run.matched().cardinality() == 1)
+                        || line.look.names().cardinality() > 2);
+        return run.parts() > 1
+                && !mayBeChance
+                && agreesMostly(line, run)
+                && evidence(run) >= (isWhole ? 1 : BEYOND_CHANCE);
     }
 
     /** A total that agrees without a line in its midst shows that the file itself does not count that line. */
