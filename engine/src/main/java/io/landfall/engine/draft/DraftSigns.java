@@ -26,7 +26,7 @@ final class DraftSigns {
     private static final int MIN_POSTINGS = 4;
 
     /** The entries of a long journal end, and so balance, at least once in so many rows. */
-    private static final int LONGEST_ENTRY = 10;
+    private static final int MAX_ENTRY_ROWS = 10;
 
     /** One amount, or one in so many, may have no word, as an opening balance does. */
     private static final int FEW = 10;
@@ -232,6 +232,6 @@ final class DraftSigns {
             entries += Math.abs(balance) < HALF_CENT ? 1 : 0;
         }
         return (postings.size() >= MIN_POSTINGS || isInHeaders(Meaning.DOTTED_CODE, drafts))
-                && (isWhole ? Math.abs(balance) < HALF_CENT : entries * LONGEST_ENTRY >= postings.size());
+                && (isWhole ? Math.abs(balance) < HALF_CENT : entries * MAX_ENTRY_ROWS >= postings.size());
     }
 }
