@@ -59,11 +59,14 @@ final class Cells {
 
     /** A text without case, spaces and punctuation. */
     static String key(String text) {
-        return text.toLowerCase(Locale.ROOT)
-                .codePoints()
-                .filter(Character::isLetterOrDigit)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+        String lower = text.toLowerCase(Locale.ROOT);
+        StringBuilder key = new StringBuilder(lower.length());
+        for (int at = 0; at < lower.length(); at = lower.offsetByCodePoints(at, 1)) {
+            if (Character.isLetterOrDigit(lower.codePointAt(at))) {
+                key.appendCodePoint(lower.codePointAt(at));
+            }
+        }
+        return key.toString();
     }
 
     /** Whether a cell has the name of a column, or the first or the last line of it. */

@@ -1,8 +1,8 @@
 package io.landfall.audit;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * A field of a table, and what the contract stores of it.
@@ -31,8 +31,13 @@ public record Field(String name, Type type, int amount) {
     }
 
     static int[] where(List<Field> fields, Predicate<Field> test) {
-        return IntStream.range(0, fields.size())
-                .filter(field -> test.test(fields.get(field)))
-                .toArray();
+        int[] found = new int[fields.size()];
+        int count = 0;
+        for (int field = 0; field < found.length; field++) {
+            if (test.test(fields.get(field))) {
+                found[count++] = field;
+            }
+        }
+        return Arrays.copyOf(found, count);
     }
 }

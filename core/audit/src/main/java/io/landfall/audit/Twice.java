@@ -4,8 +4,6 @@ import io.landfall.format.value.TotalLabel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Finds the stored rows of one batch that are the sums of the rows next to them. The batch is the window. A row that looks like the others
@@ -34,6 +30,9 @@ final class Twice {
     private static final int LAST_ROWS = 5;
     private static final int MAX_SHARED_LABEL = 10;
 
+    /** So many rows show which fields are usually filled. */
+    private static final int SAMPLE = 500;
+
     /** A figure of four digits. */
     private static final double MIN_SUM_BY_TEXT = 1e3;
 
@@ -46,7 +45,7 @@ final class Twice {
     private final List<Field> fields;
     private final long rowsOfFile;
     private final double[][] figures;
-    private final Map<Integer, double[]> sorted = new HashMap<>();
+    private final int[] texts;
     private Optional<RunningSums> sums = Optional.empty();
     private Optional<int[]> usual = Optional.empty();
 
@@ -57,6 +56,7 @@ final class Twice {
         this.fields = fields;
         this.rowsOfFile = rowsOfFile;
         this.figures = IntStream.of(columns(fields)).mapToObj(rows::numbers).toArray(double[][]::new);
+        this.texts = Field.where(fields, field -> field.type() == Field.Type.TEXT);
     }
 
     /** The fields that are examined, the amounts first. */
@@ -77,7 +77,7 @@ final class Twice {
         for (int step : new int[] {-1, 1}) {
             Map<Integer, Match> plain = new TreeMap<>();
             for (int lead = 0; lead < Math.min(figures.length, isLong ? 1 : MAX_LEADS); lead++) {
-                for (int row : candidates(figures[lead], step, isLong)) {
+                for (int row : candidates(lead, step, isLong)) {
                     judge(row, lead, step, plain, found);
                 }
             }
@@ -92,40 +92,43 @@ final class Twice {
     /** The last rows of a statement may have the turnover of each side: the sum of the rows above that share a text with them. */
     private List<Long> sumsByText() {
         List<Long> found = new ArrayList<>();
-        double[] amounts = figures[0];
         for (int row = Math.max(0, rows.size() - LAST_ROWS); row < rows.size(); row++) {
             int last = row;
-            boolean isLongEnough = Math.abs(amounts[row]) > MIN_SUM_BY_TEXT * Cells.lastPlace(amounts[row]);
-            // Most rows are smaller than one of the few above them, and cost no strings.
-            boolean isLarge = IntStream.range(Math.max(0, row - LAST_ROWS), row)
-                            .filter(above -> Math.abs(amounts[above]) < Math.abs(amounts[last]))
-                            .count()
-                    >= LAST_ROWS - 2;
-            if (isLongEnough
-                    && isLarge
-                    && IntStream.of(Field.where(fields, field -> field.type() == Field.Type.TEXT))
-                            .anyMatch(field -> isSumByText(last, field))) {
+            if (isLarge(row) && IntStream.of(texts).anyMatch(field -> isSumByText(last, field))) {
                 found.add(rows.line(row));
             }
         }
         return found;
     }
 
+    /** Whether an amount has enough digits, and exceeds three in four of those above it. Other rows then cost no strings. */
+    private boolean isLarge(int row) {
+        double[] amounts = figures[0];
+        int larger = 0;
+        for (int above = 0; above < row; above++) {
+            larger += Math.abs(amounts[above]) > Math.abs(amounts[row]) ? 1 : 0;
+        }
+        return 4 * larger <= row && Math.abs(amounts[row]) > MIN_SUM_BY_TEXT * Cells.lastPlace(amounts[row]);
+    }
+
     private boolean isSumByText(int row, int field) {
-        DoubleSummaryStatistics parts = rows.rowsWith(field, rows.text(row, field))
-                .filter(above -> above < row && !Double.isNaN(figures[0][above]))
-                .mapToDouble(above -> figures[0][above])
-                .summaryStatistics();
-        return parts.getCount() >= LAST_ROWS
-                && Math.abs(parts.getSum() - figures[0][row]) < 1e-9 * Math.abs(figures[0][row]);
+        int parts = 0;
+        double sum = 0;
+        for (int above : rows.rowsWith(field, rows.text(row, field)).toArray()) {
+            if (above < row && !Double.isNaN(figures[0][above])) {
+                parts++;
+                sum += figures[0][above];
+            }
+        }
+        return parts >= LAST_ROWS && Math.abs(sum - figures[0][row]) < 1e-9 * Math.abs(figures[0][row]);
     }
 
     /** The rows that are near the sum of some neighbours. It runs for every row, and mostly stops after two of them. */
-    private int[] candidates(double[] column, int step, boolean isLong) {
+    private int[] candidates(int lead, int step, boolean isLong) {
+        double[] column = figures[lead];
         int size = rows.size();
         boolean isSigned = !isLong && Arrays.stream(column, 0, size).anyMatch(value -> value < 0);
-
-        double least = isLong ? MIN_ROUNDED : 1; // a smaller figure has too few digits
+        double least = isLong || lead > 0 ? MIN_ROUNDED : 1; // a smaller figure has too few digits
         IntStream.Builder found = IntStream.builder();
         for (int row = 0; row < size; row++) {
             double figure = column[row];
@@ -134,11 +137,15 @@ final class Twice {
             double most = Math.abs(figure) + near;
             double sum = 0;
             double turnover = 0;
+            int parts = 0;
             for (int at = row + step; at >= 0 && at < size && most > least; at += step) {
                 double part = Double.isNaN(column[at]) ? 0 : column[at];
                 sum += part;
                 turnover += Math.abs(part);
-                if (Math.abs(sum - figure) <= near && (!isLong || at != row + step)) {
+                parts += part == 0 ? 0 : 1;
+                if (Math.abs(sum - figure) <= near
+                        && part != 0
+                        && (parts > 1 || (!isLong && label(row) == TotalLabel.SURE))) {
                     found.add(row);
                     break;
                 }
@@ -160,17 +167,17 @@ final class Twice {
                 || Math.abs(figures[lead][row]) < (lead == 0 ? Double.MIN_VALUE : MIN_ROUNDED)) {
             return;
         }
-        double[] own = Stream.of(figures).mapToDouble(column -> column[row]).toArray();
-        long stated = DoubleStream.of(own).filter(value -> Math.abs(value) > 0).count();
-        // A row that has its date and its other names may be called anything.
-        boolean lacksNames = lacksNames(row);
-        TotalLabel label = lacksNames || usual.orElseThrow().length < 2 ? label(row, lacksNames) : TotalLabel.NONE;
-        boolean isUnlike = label != TotalLabel.NONE || lacksNames;
-        for (int column = 0; column < own.length && label != TotalLabel.SURE; column++) {
-            own[column] = isListed(column, own[column]) ? Double.NaN : own[column];
-        }
-        if (Double.isNaN(own[lead])) {
+        TotalLabel label = label(row);
+        if (label != TotalLabel.SURE && isListed(lead, figures[lead][row])) {
             return;
+        }
+        boolean isUnlike = label != TotalLabel.NONE || lacksNames(row);
+        double[] own = new double[figures.length];
+        int stated = 0;
+        for (int column = 0; column < own.length; column++) {
+            double figure = figures[column][row];
+            stated += Math.abs(figure) > 0 ? 1 : 0;
+            own[column] = label != TotalLabel.SURE && isListed(column, figure) ? Double.NaN : figure;
         }
         int edge = step < 0 ? row : row + 1;
         boolean isAtEnd = row == 0 || row == rows.size() - 1;
@@ -202,15 +209,12 @@ final class Twice {
 
     /** Whether two other rows have a figure too. Prices from a list often add up to each other, however many digits they have. */
     private boolean isListed(int column, double figure) {
-        double[] all = sorted.computeIfAbsent(
-                column,
-                any -> Arrays.stream(figures[column], 0, rows.size()).sorted().toArray());
-        int at = Arrays.binarySearch(all, figure);
-        return at >= 0
-                && IntStream.rangeClosed(Math.max(0, at - 2), Math.min(all.length - 1, at + 2))
-                                .filter(other -> all[other] == figure)
-                                .count()
-                        > 2;
+        double[] all = figures[column];
+        int found = 0;
+        for (int row = 0, size = rows.size(); row < size && found <= 2; row++) {
+            found += all[row] == figure ? 1 : 0;
+        }
+        return found > 2;
     }
 
     /** The matches whose runs follow each other without a row between, if together they are beyond chance. */
@@ -251,8 +255,12 @@ final class Twice {
     }
 
     /** A word that many complete rows share is a name. If they are sums, they follow each other. */
-    private TotalLabel label(int row, boolean lacksNames) {
-        return IntStream.of(Field.where(fields, field -> field.type() == Field.Type.TEXT))
+    private TotalLabel label(int row) {
+        boolean lacksNames = lacksNames(row);
+        if (!lacksNames && usual().length > 1) {
+            return TotalLabel.NONE; // a row that has its date and its other names may be called anything
+        }
+        return IntStream.of(texts)
                 .filter(field -> TotalLabel.of(rows.text(row, field).strip()) != TotalLabel.NONE)
                 .filter(field -> lacksNames
                         || rows.rowsWith(field, rows.text(row, field)).count() <= MAX_SHARED_LABEL)
@@ -263,19 +271,29 @@ final class Twice {
 
     /** Whether it lacks at least half of the texts and dates that most rows have. */
     private boolean lacksNames(int row) {
+        int missing = 0;
+        for (int field : usual()) {
+            missing += rows.isMissing(row, field) ? 1 : 0;
+        }
+        return missing > 0 && 2 * missing >= usual().length;
+    }
+
+    private int[] usual() {
         if (usual.isEmpty()) {
             usual = Optional.of(IntStream.of(Field.where(fields, Field::identifies))
-                    .filter(field -> 4
-                                    * IntStream.range(0, rows.size())
-                                            .filter(each -> rows.isMissing(each, field))
-                                            .count()
-                            <= rows.size())
+                    .filter(this::isMostlyFilled)
                     .toArray());
         }
-        long missing = IntStream.of(usual.get())
-                .filter(field -> rows.isMissing(row, field))
-                .count();
-        return missing > 0 && 2 * missing >= usual.get().length;
+        return usual.get();
+    }
+
+    private boolean isMostlyFilled(int field) {
+        int step = 1 + rows.size() / SAMPLE;
+        int missing = 0;
+        for (int row = 0; row < rows.size(); row += step) {
+            missing += rows.isMissing(row, field) ? step : 0;
+        }
+        return 4 * missing <= rows.size();
     }
 
     private RunningSums sums() {

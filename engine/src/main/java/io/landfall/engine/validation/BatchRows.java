@@ -44,10 +44,15 @@ public final class BatchRows implements Rows {
         for (int field = 0; field < offsets.length && perLine > 1; field++) {
             offsets[field] = Math.min(perLine, seen.merge(columnOfField[field], 1, Integer::sum)) - 1;
         }
-        if (typed.selected() < batch.rows()) {
-            unstored.set(0, batch.rows());
-            IntStream.range(0, typed.selected()).forEach(n -> unstored.clear(typed.selectedRow(n)));
+        int[] stored = typed.selection();
+        int next = 0;
+        for (int n = 0; n < typed.selected(); n++) {
+            if (stored[n] > next) {
+                unstored.set(next, stored[n]);
+            }
+            next = stored[n] + 1;
         }
+        unstored.set(next, batch.rows());
     }
 
     @Override
@@ -62,8 +67,12 @@ public final class BatchRows implements Rows {
 
     @Override
     public boolean isRejected(int row) {
-        int next = unstored.nextSetBit(row * perLine);
-        return next >= 0 && next < (row + 1) * perLine;
+        for (int at = row * perLine; at < (row + 1) * perLine; at++) {
+            if (unstored.get(at)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
