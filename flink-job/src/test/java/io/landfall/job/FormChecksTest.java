@@ -100,14 +100,14 @@ class FormChecksTest {
                 .startsWith("amber HOLDS FAILS cell D2")
                 .contains("has 350", "give 300");
         assertThat(checked("North/c.csv")).isEqualTo("green HOLDS HOLDS");
-        assertThat(checked("South/b.csv")).startsWith("green HOLDS NOT_CHECKED it needs the form for");
+        assertThat(checked("South/b.csv")).startsWith("amber HOLDS NOT_CHECKED it needs the form for");
     }
 
     @Test
     void theYearToDateFollowsAnEarlierFormThatIsLateCorrectedAndWithdrawn() throws Exception {
         start("ask");
         forms.process(put("North", 2, 200, 210, 300));
-        assertThat(checked("North/b.csv")).startsWith("green HOLDS NOT_CHECKED");
+        assertThat(checked("North/b.csv")).startsWith("amber HOLDS NOT_CHECKED");
 
         forms.process(put("North", 1, 150, 160, 150));
         assertThat(checked("North/b.csv")).startsWith("amber HOLDS FAILS").contains("has 300", "give 350");
@@ -116,14 +116,14 @@ class FormChecksTest {
         assertThat(checked("North/b.csv")).isEqualTo("green HOLDS HOLDS");
 
         forms.order("withdraw", "fileId", "North/a.csv", "reason", "a test");
-        assertThat(checked("North/b.csv")).startsWith("green HOLDS NOT_CHECKED");
+        assertThat(checked("North/b.csv")).startsWith("amber HOLDS NOT_CHECKED");
         assertThat(version("North/b.csv").stored().file().generation()).isEqualTo(4);
     }
 
     @Test
     void aWrongTotalIsAmberUntilItIsCorrectedOrConfirmed() throws Exception {
         start("ask");
-        forms.process(put("North", 2, 200, 2100, 300), put("South", 1, 70, 88, 70));
+        forms.process(put("North", 1, 100, 110, 100), put("North", 2, 200, 2100, 300), put("South", 1, 70, 88, 70));
         assertThat(checked("North/b.csv"))
                 .startsWith("amber FAILS cell C5 (\"Costs\", \"fact\") has 2100, but its parts give 210");
 

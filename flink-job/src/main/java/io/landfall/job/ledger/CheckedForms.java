@@ -87,8 +87,7 @@ final class CheckedForms {
 
     private static LedgerEntry with(LedgerEntry entry, List<Check> checks) {
         List<Message> notes = new ArrayList<>(entry.codedNotes());
-        notes.removeIf(note -> CheckList.wrongCells(note).isPresent());
-        notes.removeAll(new CheckList(stated(entry)).reasons());
+        notes.removeIf(CheckList::isReasonOfForm);
         if (!Unusual.answer(entry).equals(Unusual.FINE)) {
             notes.addAll(0, new CheckList(checks).reasons());
         }

@@ -127,7 +127,8 @@ public record CheckList(List<Check> checks) {
     private static boolean wasPrevented(Check check) {
         return check.state() == State.NOT_CHECKED
                 && (OF_EVERY_FILE.contains(check.kind())
-                        || check.detail().code().equals("arithmetic.incomplete"))
+                        || Set.of("arithmetic.incomplete", "arithmetic.missing", "arithmetic.undated")
+                                .contains(check.detail().code()))
                 && !check.detail().isEmpty()
                 && !Set.of("check.own-total.changed", "check.sample")
                         .contains(check.detail().code());
@@ -136,6 +137,15 @@ public record CheckList(List<Check> checks) {
     /** Whether a note is one of the {@link #reasons()}. */
     public static boolean isReason(Message note) {
         return note.code().equals("unusual.check");
+    }
+
+    /** Whether a note is the reason of a form's check that failed or could not run. */
+    public static boolean isReasonOfForm(Message note) {
+        return wrongCells(note).isPresent()
+                || (isReason(note)
+                        && note.values().get("failure") instanceof Message failure
+                        && failure.values().get("detail") instanceof Message detail
+                        && detail.code().startsWith("arithmetic."));
     }
 
     /** The wrong cells that a note names, if it is the reason of a form's failed check. */
