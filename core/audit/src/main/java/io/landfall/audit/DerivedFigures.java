@@ -81,7 +81,14 @@ final class DerivedFigures {
 
     private boolean isDerived(int at) {
         LeftLine line = lines.get(at);
-        int[] stated = line.stated().limit(MAX_COLUMNS).toArray();
+        // A program may write anything for the deviation of a column of zeros.
+        int[] stated = line.stated()
+                .limit(MAX_COLUMNS)
+                .filter(column -> line.stated().count() < MANY_FIGURES || hasFigures(column))
+                .toArray();
+        if (stated.length == 0) {
+            return false;
+        }
         double[] digits = IntStream.of(stated)
                 .mapToDouble(column -> digits(at, column, stated.length))
                 .toArray();
@@ -95,6 +102,10 @@ final class DerivedFigures {
         boolean agrees = (matched >= MANY_FIGURES && 4 * matched >= 3L * stated.length)
                 || (2 * matched >= stated.length && Double.isFinite(digits[longest]));
         return agrees && DoubleStream.of(digits).filter(Double::isFinite).sum() >= needed(at);
+    }
+
+    private boolean hasFigures(int column) {
+        return Arrays.stream(rows.figures()[column], 0, rows.slots()).anyMatch(figure -> Math.abs(figure) > 0);
     }
 
     /** The digits that prove a line. Its words and its place make a match likelier, and a look like that of the rows less likely. */

@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -72,21 +73,38 @@ final class OwnTotal {
     private void findDifferingSums() {
         List<LeftLine> open =
                 lines.stream().filter(line -> line.is(Verdict.OPEN)).toList();
-        double[] lost = new double[audit.rows.figureFields.length];
-        open.stream()
-                .filter(line -> !line.isUnlike)
-                .forEach(line -> line.stated().forEach(column -> lost[column] += line.figures[column]));
+        double[] lost = added(line -> line.is(Verdict.OPEN) && !line.isUnlike);
+        double[] likeRows = added(line -> (line.is(Verdict.OPEN) || line.is(Verdict.PROVEN)) && !line.isUnlike);
         for (LeftLine line : open) {
-            boolean hasAll = line.isUnlike
-                    && line.stated()
-                            .anyMatch(column -> lost[column] != 0
-                                    && sums.parts(column, 0, sums.size()) > 1
-                                    && Math.abs(sums.sum(column, 0, sums.size()) + lost[column] - line.figures[column])
-                                            < NEAR_CENT);
-            if (hasAll || isClaimed(line)) {
+            boolean hasLost = hasAll(line, lost);
+            if (!hasLost && hasAll(line, likeRows)) {
+                // The file counts these lines, so they are sums only by chance.
+                lines.stream()
+                        .filter(other -> other.is(Verdict.PROVEN) && !other.isUnlike)
+                        .forEach(other -> other.verdict = Verdict.OPEN);
+                line.verdict = Verdict.DIFFERS;
+            } else if (hasLost || isClaimed(line)) {
                 line.verdict = Verdict.DIFFERS;
             }
         }
+    }
+
+    private double[] added(Predicate<LeftLine> test) {
+        double[] added = new double[audit.rows.figureFields.length];
+        lines.stream()
+                .filter(test)
+                .forEach(line -> line.stated().forEach(column -> added[column] += line.figures[column]));
+        return added;
+    }
+
+    /** Whether a line has the sum of all rows and of some further figures. */
+    private boolean hasAll(LeftLine line, double[] further) {
+        return line.isUnlike
+                && line.stated()
+                        .anyMatch(column -> further[column] != 0
+                                && sums.parts(column, 0, sums.size()) > 1
+                                && Math.abs(sums.sum(column, 0, sums.size()) + further[column] - line.figures[column])
+                                        < NEAR_CENT);
     }
 
     private static boolean isClaimed(LeftLine line) {

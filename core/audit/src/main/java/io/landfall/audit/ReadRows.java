@@ -1,5 +1,6 @@
 package io.landfall.audit;
 
+import io.landfall.format.value.SideWords;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ final class ReadRows {
     private static final int MAX_COMPARED_CELLS = 100_000;
     private static final int MAX_COLUMNS = 64;
     private static final int MAX_CELLS = 2_000_000;
+    private static final int SIDE_SAMPLE = 20;
 
     /** The fields of figures that are added up. An index into it is a <em>column</em>. */
     final int[] figureFields;
@@ -27,6 +29,7 @@ final class ReadRows {
     private final List<Field> fields;
     private final BitSet lines = new BitSet();
     private final BitSet rejected = new BitSet();
+    private final BitSet debits = new BitSet();
     private final BitSet[] present;
     private final Map<Long, Values> first = new LinkedHashMap<>();
     private final double[][] figures;
@@ -34,6 +37,9 @@ final class ReadRows {
     private int size;
     private long lastLine;
     private long count;
+
+    /** The field that says debit or credit, or -1. */
+    private int sideField = -1;
 
     /** The stored values of a row by field. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -52,6 +58,13 @@ final class ReadRows {
 
     void add(Rows rows) {
         double[][] numbers = IntStream.of(figureFields).mapToObj(rows::numbers).toArray(double[][]::new);
+        if (count == 0) {
+            sideField = IntStream.of(Field.where(fields, field -> field.type() == Field.Type.TEXT))
+                    .filter(field -> SideWords.fill(IntStream.range(0, Math.min(rows.size(), SIDE_SAMPLE))
+                            .mapToObj(row -> rows.text(row, field))))
+                    .findFirst()
+                    .orElse(-1);
+        }
         for (int row = 0; row < rows.size(); row++) {
             int line = Math.toIntExact(rows.line(row));
             if ((long) size * Math.max(1, figures.length) < MAX_CELLS || line != lastLine + 1) {
@@ -60,6 +73,7 @@ final class ReadRows {
             for (int column = 0; column < figures.length; column++) {
                 add(size - 1, column, numbers[column][row]);
             }
+            debits.set(size - 1, hasSides() && SideWords.signOf(rows.text(row, sideField)) < 0);
             lines.set(line);
             lastLine = line;
             count++;
@@ -125,6 +139,14 @@ final class ReadRows {
     /** Whether a row has a stored value in one of the first fields. */
     boolean hasValue(long line, int field) {
         return field < present.length && present[field].get((int) line);
+    }
+
+    boolean hasSides() {
+        return sideField >= 0;
+    }
+
+    boolean isDebit(int slot) {
+        return debits.get(slot);
     }
 
     long lastLine() {

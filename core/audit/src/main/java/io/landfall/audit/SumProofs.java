@@ -2,6 +2,7 @@ package io.landfall.audit;
 
 import io.landfall.audit.LeftLine.Verdict;
 import io.landfall.audit.RunningSums.Run;
+import io.landfall.format.value.RowLabels;
 import io.landfall.format.value.TotalLabel;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -34,6 +36,9 @@ final class SumProofs {
     private static final double OF_A_GROUP = 0.5;
 
     private final RunningSums sums;
+    private final List<LeftLine> all;
+
+    /** Those that were open at the start. */
     private final List<LeftLine> lines;
 
     /** Where groups may begin and end: at the ends of the table, and at each line that is no row. */
@@ -43,6 +48,7 @@ final class SumProofs {
 
     SumProofs(RunningSums sums, List<LeftLine> lines) {
         this.sums = sums;
+        this.all = lines;
         this.lines = lines.stream().filter(line -> line.is(Verdict.OPEN)).toList();
         this.window = (int) Math.max(MIN_WINDOW, BUDGET / (2L * MAX_LEADS * Math.max(1, this.lines.size())));
         edges.set(0);
@@ -65,6 +71,7 @@ final class SumProofs {
             }
         }
         proveByTotals();
+        proveParts();
     }
 
     /** What a line that has the sum of a whole group says for the others that look like it. */
@@ -177,6 +184,34 @@ final class SumProofs {
                                     .isPresent())
                     && line.stated().anyMatch(column -> covered[column].get(index))) {
                 line.verdict = Verdict.PROVEN;
+            }
+        }
+    }
+
+    /** The lines below "of which" are parts of the row above them if they add up to it wherever all of them have a figure. */
+    private void proveParts() {
+        for (int at = 0; at < all.size(); at++) {
+            LeftLine first = all.get(at);
+            if (first.place > 0 && RowLabels.namesPart(first.row.texts().get(0))) {
+                List<LeftLine> parts = all.subList(at, all.size()).stream()
+                        .takeWhile(line -> line.place == first.place)
+                        .filter(line -> line.is(Verdict.OPEN))
+                        .toList();
+                double[] added = IntStream.range(0, first.figures.length)
+                        .mapToDouble(column -> parts.stream()
+                                .mapToDouble(line -> line.figures[column])
+                                .sum())
+                        .toArray();
+                Run run = sums.compare(added, first.place - 1, first.place, false);
+                if (parts.size() > 1
+                        && run.digits() >= BEYOND_CHANCE
+                        && 2L * run.matched().cardinality()
+                                > DoubleStream.of(added)
+                                        .filter(Double::isFinite)
+                                        .count()) {
+                    parts.forEach(line -> line.verdict = Verdict.PROVEN);
+                    parts.forEach(line -> line.run = Optional.empty());
+                }
             }
         }
     }

@@ -66,6 +66,44 @@ class AuditTest {
     }
 
     @Test
+    void provesThePartsOfARowThatAddUpToIt() throws IOException {
+        String parts = "-of which:\n-leaf|20|600.08\n-powder|11|%s\nplum";
+
+        assertThat(faults(GOODS.replace("plum", parts.formatted("377.05")))).isEmpty();
+        assertThat(faults(GOODS.replace("plum", parts.formatted("277.05")))).containsExactly("LOST_ROWS [5, 6]");
+    }
+
+    @Test
+    void namesALineThatIsASumByChanceIfTheTotalCountsIt() throws IOException {
+        assertThat(faults("""
+                Name|Net#|Gross#
+                green|410.25|492.30
+                black|977.15|1172.58
+                -plum|1387.40|1664.88
+                pear|203.75|244.50
+                -|2978.55|3574.26
+                """)).contains("LOST_ROWS [4]");
+    }
+
+    @Test
+    void provesTheBalancesAndTurnoversOfAnAccount() throws IOException {
+        String account = """
+                Day|Text|Amount#|Side
+                -2026-03-01|Start|733.19|C
+                2026-03-03|Timber|417.35|D
+                2026-03-09|Invoice|1290.10|C
+                2026-03-14|Paint|97.67|D
+                -2026-03-31|Out|515.02|D
+                -2026-03-31|In|1290.10|C
+                -2026-03-31|End|1508.27|C
+                """;
+
+        assertThat(faults(account)).isEmpty();
+        assertThat(faults(account.replace("\n2026-03-14", "\n-2026-03-14")))
+                .containsExactly("LOST_ROWS [2, 5, 6, 7, 8]");
+    }
+
+    @Test
     void provesTheSumOfOneRowBesideLikeSums() throws IOException {
         assertThat(faults("""
                 Name|Amount#

@@ -3,9 +3,10 @@ package io.landfall.engine.draft;
 import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
-import io.landfall.contract.internal.words.WordLists;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.SideWords;
+import io.landfall.format.value.SideWords.Pair;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.ArrayList;
@@ -33,13 +34,6 @@ final class DraftSigns {
 
     private static final double HALF_CENT = 0.005;
 
-    /** The word for money that goes, and that for money that comes. */
-    private record Pair(String negative, String positive) {}
-
-    private static final List<Pair> CLEAR = pairs("directions");
-    private static final List<Pair> ALL =
-            Stream.concat(CLEAR.stream(), pairs("short-directions").stream()).toList();
-
     /** An amount that is not zero, with the sign of its word or 0. */
     private record Posting(double amount, int sign) {}
 
@@ -51,14 +45,6 @@ final class DraftSigns {
         this.drafts = drafts;
         this.columns = columns;
         this.files = files;
-    }
-
-    private static List<Pair> pairs(String list) {
-        return WordLists.list(list).stream()
-                .filter(entry -> !entry.isEmpty())
-                .map(entry -> entry.split(" ", -1))
-                .map(words -> new Pair(words[0], words[1]))
-                .toList();
     }
 
     /** One for each such amount. */
@@ -85,25 +71,25 @@ final class DraftSigns {
     private Optional<SignRule> rule(ColumnDraft column) {
         List<String> words = columns.merged(column.name()).stream()
                 .flatMap(profile -> profile.words.stream())
-                .filter(word -> isOfPair(ALL, word) || !Vocabulary.isMissing(word))
+                .filter(word -> isOfPair(SideWords.ALL, word) || !Vocabulary.isMissing(word))
                 .toList();
         if (!column.type().logicalType().equals("string")
                 || words.isEmpty()
-                || !words.stream().allMatch(word -> isOfPair(ALL, word))
+                || !words.stream().allMatch(word -> isOfPair(SideWords.ALL, word))
                 || Vocabulary.occursIn(Meaning.MEANS_OF_PAYMENT, column.header())
                 || Vocabulary.occursIn(Meaning.LEVEL, column.header())) {
             return Optional.empty();
         }
         SignRule all = new SignRule(
                 column.name(),
-                ALL.stream().map(Pair::negative).toList(),
-                ALL.stream().map(Pair::positive).toList(),
+                SideWords.ALL.stream().map(Pair::negative).toList(),
+                SideWords.ALL.stream().map(Pair::positive).toList(),
                 false);
         List<String> negative =
                 words.stream().filter(word -> all.signOf(word) < 0).toList();
         List<String> positive =
                 words.stream().filter(word -> all.signOf(word) > 0).toList();
-        boolean areClear = words.stream().allMatch(word -> isOfPair(CLEAR, word));
+        boolean areClear = words.stream().allMatch(word -> isOfPair(SideWords.CLEAR, word));
         boolean hasBoth = !negative.isEmpty() && !positive.isEmpty();
         boolean isNamed = namesBothSides(column.header())
                 || ((hasBoth || areClear) && Vocabulary.occursIn(Meaning.DIRECTION, column.header()));
@@ -118,24 +104,27 @@ final class DraftSigns {
 
     private static boolean isOfPair(List<Pair> pairs, String text) {
         String word = SignRule.normalised(text);
-        return pairs.stream().anyMatch(pair -> pair.negative.equals(word) || pair.positive.equals(word));
+        return pairs.stream()
+                .anyMatch(
+                        pair -> pair.negative().equals(word) || pair.positive().equals(word));
     }
 
     private static boolean namesBothSides(String header) {
         List<String> words = List.of(Vocabulary.wordsOf(header).split(" ", -1));
-        return ALL.stream()
-                .anyMatch(pair -> (words.contains(pair.negative) && words.contains(pair.positive))
-                        || words.contains(pair.negative + pair.positive)
-                        || words.contains(pair.positive + pair.negative));
+        return SideWords.ALL.stream()
+                .anyMatch(pair -> (words.contains(pair.negative()) && words.contains(pair.positive()))
+                        || words.contains(pair.negative() + pair.positive())
+                        || words.contains(pair.positive() + pair.negative()));
     }
 
     /** The words that later files will have for the side that these lack. */
     private static List<String> opposites(List<String> texts) {
         return texts.stream()
                 .map(SignRule::normalised)
-                .flatMap(word -> ALL.stream()
-                        .filter(pair -> pair.negative.equals(word) || pair.positive.equals(word))
-                        .map(pair -> pair.negative.equals(word) ? pair.positive : pair.negative))
+                .flatMap(word -> SideWords.ALL.stream()
+                        .filter(pair ->
+                                pair.negative().equals(word) || pair.positive().equals(word))
+                        .map(pair -> pair.negative().equals(word) ? pair.positive() : pair.negative()))
                 .distinct()
                 .toList();
     }

@@ -4,12 +4,14 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.engine.layout.line.UnsplitLines;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.sum.Accounts;
 import io.landfall.engine.layout.sum.Clues;
 import io.landfall.engine.layout.sum.Figures;
 import io.landfall.engine.layout.sum.SumFinder;
 import io.landfall.engine.validation.ColumnVector;
 import io.landfall.engine.validation.TypedBatch;
 import io.landfall.format.value.RowLabels;
+import io.landfall.format.value.SideWords;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -29,6 +31,11 @@ final class ValidRows {
     private final Figures figures;
     private final long rows;
 
+    /** The column that says debit or credit, or -1. */
+    private final int side;
+
+    private final List<String> firstTexts;
+
     /** Starts with the first batch of a file that has so many rows. */
     ValidRows(TypedBatch first, long rows) {
         this.rows = rows;
@@ -40,6 +47,13 @@ final class ValidRows {
                         : CellKind.EMPTY)
                 .toList();
         this.figures = new Figures(kinds);
+        this.side = IntStream.range(0, first.selected() > 1 ? kinds.size() : 0)
+                .filter(column -> kinds.get(column) == CellKind.TEXT && SideWords.signOf(text(first, 1, column)) != 0)
+                .findFirst()
+                .orElse(-1);
+        this.firstTexts = IntStream.range(0, first.selected() > 0 ? kinds.size() : 0)
+                .mapToObj(column -> kinds.get(column) == CellKind.TEXT ? text(first, 0, column) : "")
+                .toList();
     }
 
     /** Takes the next batch. Returns whether the rows so far may have lines that are none. */
@@ -56,7 +70,15 @@ final class ValidRows {
             return true;
         }
         add(batch);
-        return isLast && !SumFinder.find(figures, Clues.NONE).isEmpty();
+        return isLast && (!SumFinder.find(figures, Clues.NONE).isEmpty() || mayHaveBalances());
+    }
+
+    /** Without turnovers, only its name sets a balance apart from a chance sum. */
+    private boolean mayHaveBalances() {
+        return kinds.contains(CellKind.TIME)
+                && Accounts.in(figures, line -> false).stream()
+                        .anyMatch(statement ->
+                                statement.hasTurnovers() || firstTexts.stream().anyMatch(RowLabels::mentionsBalance));
     }
 
     private boolean hasOddLabel(TypedBatch batch, int label, boolean isLast) {
@@ -104,6 +126,7 @@ final class ValidRows {
                 figures.foldLast();
             }
             figures.add(cells, time < 0 ? 0 : (long) value(batch.column(time), row));
+            figures.setSideOfLast(side < 0 ? 0 : SideWords.signOf(text(batch, n, side)));
         }
     }
 

@@ -2,14 +2,20 @@ package io.landfall.engine.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.audit.Finding;
+import io.landfall.audit.Findings;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Statement.Kind;
+import io.landfall.contract.reading.TableLayout;
+import io.landfall.engine.inspection.InspectContent;
+import io.landfall.format.source.BytesOriginal;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +53,18 @@ class AuditedReadingsTest {
 
         assertThat(statement(reading)).containsExactly("PROVEN 1 1740.62", "REJECTED 1 88.41", "COUNTED 4 1652.21");
         assertThat(reading.trial().statement().orElseThrow().amountInFile(0)).isEqualByComparingTo("3481.24");
+    }
+
+    @Test
+    void namesTheLinesThatAStrayQuoteHidesUnderAStoredLayout() throws IOException {
+        Optional<TableLayout> stored = Reading.of(SERIES, GOODS).trial().layout();
+        String quoted = GOODS.replace("black", "\"black").replace("pear", "pear\"");
+
+        Findings found = new InspectContent(SERIES, Long.MAX_VALUE)
+                .audit(new BytesOriginal(Reading.utf8(quoted)), stored)
+                .orElseThrow();
+
+        assertThat(found.of(Finding.Kind.LOST)).flatExtracting(Finding::lines).containsExactly(4L, 5L);
     }
 
     @Test

@@ -184,10 +184,12 @@ class BurdenOfProofTest {
                 Plain,3318.6,3409.2,3577.3
                 """;
 
-        Question question = Reading.question(draft(text), text);
+        String unproven = text.replace("7590.5,7895.1", "6590.5,6895.1");
+        Question question = Reading.question(draft(unproven), unproven);
 
+        assertThat(firstCells(unasked(text))).containsExactly("Hills", "Coast", "Plain");
         assertThat(question.text().english()).contains("(Islands)", "(Mainland)");
-        assertThat(firstCells(Reading.of(draft(text), Reading.utf8(text), Map.of(question.id(), "leave-out"))))
+        assertThat(firstCells(Reading.of(draft(unproven), Reading.utf8(unproven), Map.of(question.id(), "leave-out"))))
                 .containsExactly("Hills", "Coast", "Plain");
     }
 

@@ -144,4 +144,9 @@ public final class RowLabels {
         return text.chars().filter(Character::isUpperCase).count() >= MIN_CAPITALS
                 && text.chars().noneMatch(Character::isLowerCase);
     }
+
+    /** Whether a text has a word of what an account holds, as in "Previous balance". */
+    public static boolean mentionsBalance(String text) {
+        return Vocabulary.occursIn(Meaning.BALANCE, text) || Vocabulary.occursIn(Meaning.LEVEL, text);
+    }
 }

@@ -119,7 +119,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
                                 : source == Source.ANSWER ? decided.answered() : decided.likeAnswered(),
                         line.number);
             }
-            if (line.role == Role.SUM || line.isFixed) {
+            if (line.role == Role.SUM || line.isFixed || line.has(Sign.BALANCE)) {
                 LineDecisions.add(decided.weighed(), line.number);
             }
         }

@@ -8,6 +8,7 @@ import io.landfall.engine.layout.row.UnitRows;
 import io.landfall.engine.layout.sum.Figures;
 import io.landfall.format.record.Row;
 import io.landfall.format.value.RowLabels;
+import io.landfall.format.value.SideWords;
 import io.landfall.format.value.TotalLabel;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
@@ -30,6 +31,7 @@ final class CellSigns {
     private final CellKind[] kinds;
     private final int[] naming;
     private final int lastNamed;
+    private final int sideField;
     private final boolean hasTypes;
     private final double[] figures;
 
@@ -56,6 +58,11 @@ final class CellSigns {
                         !frame.names().get(field).isEmpty() || !shape.sparse().contains(field))
                 .max()
                 .orElse(kinds.length);
+        this.sideField = IntStream.range(0, kinds.length)
+                .filter(field -> kinds[field] == CellKind.TEXT
+                        && SideWords.fill(examples.stream().map(row -> row.text(field))))
+                .findFirst()
+                .orElse(-1);
         this.hasTypes = shape.hasTypes();
         this.figures = new double[columns];
     }
@@ -103,6 +110,11 @@ final class CellSigns {
         line.name = naming.length == 0 ? 0 : row.text(naming[naming.length - 1]).hashCode();
         above = Optional.of(new Above(row, label, line));
         return figures;
+    }
+
+    /** See {@link Figures#side}. */
+    int side(Row row) {
+        return sideField < 0 ? 0 : SideWords.signOf(row.text(sideField));
     }
 
     /** Whether no row is directly above a line. */

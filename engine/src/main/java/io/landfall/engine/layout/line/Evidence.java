@@ -56,10 +56,11 @@ final class Evidence implements Clues {
     private double[] hints = new double[0];
     private List<WiderLines.Total> wider = List.of();
 
-    Evidence(Body body) {
+    Evidence(Body body) throws IOException {
         this.body = body;
         this.lines = body.lines;
         this.hasOnlyRows = hasOnlyRows(body);
+        Balances.sign(body);
         Places.sign(body);
         this.areNamelessRare = 10 * body.count(Sign.NO_NAME) < lines.size();
     }
@@ -80,7 +81,9 @@ final class Evidence implements Clues {
         // A mean between the rows and their total is no part of it.
         return line.isFixed
                 ? !line.isRow()
-                : ignored.get(index) || (line.has(Sign.STATISTIC_WORD) && line.has(Sign.BESIDE_STATISTIC));
+                : ignored.get(index)
+                        || line.has(Sign.BALANCE)
+                        || (line.has(Sign.STATISTIC_WORD) && line.has(Sign.BESIDE_STATISTIC));
     }
 
     @Override
@@ -148,7 +151,7 @@ final class Evidence implements Clues {
             line.isProven = false;
             line.isExact = false;
             boolean isRow = line.isFixed
-                    || line.hasAny(Sign.ABOVE_ITS_PART, Sign.STATISTIC_WORD, Sign.INTERLEAVED)
+                    || line.hasAny(Sign.ABOVE_ITS_PART, Sign.STATISTIC_WORD, Sign.INTERLEAVED, Sign.BALANCE)
                     || (hasOnlyRows && line.isUsual());
             hints[line.index] = isRow ? Double.NEGATIVE_INFINITY : line.odds(Role.SUM) - PRIOR;
         }

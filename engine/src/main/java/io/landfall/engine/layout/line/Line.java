@@ -106,6 +106,10 @@ final class Line {
 
     /** Whether its cells are those of an ordinary row. */
     boolean isUsual() {
-        return has(Sign.VALUES) && hasAny(Sign.NAMED, Sign.CONTINUES) && !isLabelled() && !has(Sign.STATISTIC_WORD);
+        return has(Sign.VALUES)
+                && hasAny(Sign.NAMED, Sign.CONTINUES)
+                && !isLabelled()
+                && !has(Sign.STATISTIC_WORD)
+                && !has(Sign.BALANCE);
     }
 }

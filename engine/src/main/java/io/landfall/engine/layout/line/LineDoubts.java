@@ -245,7 +245,7 @@ final class LineDoubts {
     private boolean isClear(Line line) {
         boolean isChecked = line.has(Sign.LIKE_SUMS) && line.hasAny(Sign.BOLD, Sign.PARENT) && hasOutline;
         return (isChecked && !line.has(Sign.WIDER))
-                || (!isDoubtful(line) && (line.isProven || line.hasAny(Sign.NO_VALUES, Sign.TAX)));
+                || (!isDoubtful(line) && (line.isProven || line.hasAny(Sign.NO_VALUES, Sign.TAX, Sign.BALANCE)));
     }
 
     private Question question(Lines topic, List<Line> lines, boolean recommendsLeavingOut) throws IOException {

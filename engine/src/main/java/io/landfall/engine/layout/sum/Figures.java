@@ -32,6 +32,8 @@ public final class Figures {
     private final double[][] values;
     private final BitSet[] unreadable;
     private final int[] scales;
+    private final BitSet debits = new BitSet();
+    private final BitSet credits = new BitSet();
     private long[] times = new long[0];
     private int[] rows = new int[0];
     private int size;
@@ -83,6 +85,18 @@ public final class Figures {
         hasSharedTime |= size > 0 && time == times[size - 1];
         times[size] = time;
         rows[size++] = 1;
+    }
+
+    /** See {@link #side}. */
+    public void setSideOfLast(int side) {
+        if (side != 0) {
+            (side < 0 ? debits : credits).set(size - 1);
+        }
+    }
+
+    /** -1 for a debit and 1 for a credit, where a column says so; otherwise 0. It is not kept for folded lines. */
+    public int side(int line) {
+        return debits.get(line) ? -1 : credits.get(line) ? 1 : 0;
     }
 
     /** The number of lines from which rows should be folded. */
