@@ -1,18 +1,22 @@
 package io.landfall.audit;
 
 import io.landfall.audit.LeftLine.Verdict;
+import io.landfall.format.value.Rounding;
 import io.landfall.format.value.RowLabels;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 
 /**
  * Proves the lines around the payments of an account, which may look just like them: the turnover of each side, and two balances that
- * differ by the payments. A total and a lost first row differ by them too, so balances also need both turnovers, or their names.
+ * differ by the payments. A total and a lost first row differ by them too, so balances also need the turnovers, or their names.
  */
 final class AccountProofs {
 
@@ -23,8 +27,8 @@ final class AccountProofs {
 
     private static final double HALF_CENT = 0.005;
 
-    /** Payments of fewer digits add up to each other by chance. */
-    private static final double MIN_DIGITS = 1e3;
+    /** The digits that two or three sums need together. */
+    private static final double BEYOND_CHANCE = 7;
 
     private final ReadRows rows;
 
@@ -55,33 +59,40 @@ final class AccountProofs {
     }
 
     private void prove(int column, int from, int to, Optional<LeftLine> opening, List<LeftLine> below) {
-        double in = 0;
-        double out = 0;
+        DoubleSummaryStatistics in = new DoubleSummaryStatistics();
+        DoubleSummaryStatistics out = new DoubleSummaryStatistics();
         for (int slot = from; slot < to; slot++) {
-            double figure = Double.isNaN(rows.figures()[column][slot]) ? 0 : rows.figures()[column][slot];
-            boolean isOut = rows.hasSides() ? rows.isDebit(slot) : figure < 0;
-            in += isOut ? 0 : figure;
-            out += !isOut ? 0 : rows.hasSides() ? figure : -figure;
-        }
-        double larger = Math.max(in, out);
-        if (larger <= 0 || larger < MIN_DIGITS * Cells.lastPlace(larger) || Math.abs(in - out) < HALF_CENT) {
-            return;
+            double figure = rows.figures()[column][slot];
+            if (Math.abs(figure) > 0) {
+                ((rows.hasSides() ? rows.isDebit(slot) : figure < 0) ? out : in).accept(figure);
+            }
         }
         List<LeftLine> open = new ArrayList<>(below);
         List<LeftLine> proven = new ArrayList<>();
-        List.of(in, out).forEach(turnover -> take(open, column, turnover).ifPresent(proven::add));
-        // A side without payments may have no line.
-        boolean hasTurnovers = in == 0 || out == 0
-                ? rows.hasSides() && proven.stream().anyMatch(line -> line.figures[column] != 0)
-                : proven.size() == 2;
-        double net = in - out;
-        Optional<LeftLine> closing = opening.flatMap(line -> take(open, column, line.figures[column] + net)
-                .or(() -> take(open, column, line.figures[column] - net)));
-        if (closing.isPresent() && (hasTurnovers || (isCalled(opening.orElseThrow()) && isCalled(closing.get())))) {
-            Stream.concat(proven.stream(), Stream.of(opening.orElseThrow(), closing.get()))
-                    .forEach(AccountProofs::accept);
-        } else if (hasTurnovers && in != 0 && out != 0 && to - from > 2) {
-            Stream.concat(proven.stream(), take(open, column, net).stream()).forEach(AccountProofs::accept);
+        Set<Double> sums = new HashSet<>();
+        boolean hasTurnovers = true;
+        for (DoubleSummaryStatistics side : List.of(in, out)) {
+            Optional<LeftLine> line = take(open, column, side.getSum(), each -> !isCalled(each));
+            line.ifPresent(proven::add);
+            hasTurnovers &= line.isPresent() || side.getCount() == 0;
+            // Payments recur, so one of them, or twice the same, is no sum.
+            line.filter(any -> side.getMin() < side.getMax())
+                    .ifPresent(each -> sums.add(Math.abs(each.figures[column])));
+        }
+        double net = Math.abs(in.getSum()) - Math.abs(out.getSum());
+        double start = opening.map(line -> line.figures[column]).orElse(0.0);
+        Optional<LeftLine> closing =
+                take(open, column, start + net, any -> true).or(() -> take(open, column, start - net, any -> true));
+        closing.ifPresent(line -> sums.add(Math.abs(line.figures[column])));
+        boolean areCalled = opening.filter(AccountProofs::isCalled).isPresent()
+                && closing.filter(AccountProofs::isCalled).isPresent();
+        if (areCalled
+                || (hasTurnovers
+                        && sums.size() > 1
+                        && sums.stream().mapToDouble(Rounding::digits).sum() >= BEYOND_CHANCE)) {
+            closing.ifPresent(proven::add);
+            opening.filter(line -> closing.isPresent()).ifPresent(proven::add);
+            proven.forEach(AccountProofs::accept);
         }
     }
 
@@ -93,8 +104,9 @@ final class AccountProofs {
     }
 
     /** Removes the first line that has a figure, with either sign. */
-    private static Optional<LeftLine> take(List<LeftLine> lines, int column, double figure) {
+    private static Optional<LeftLine> take(List<LeftLine> lines, int column, double figure, Predicate<LeftLine> test) {
         Optional<LeftLine> found = lines.stream()
+                .filter(test)
                 .filter(line -> Math.abs(Math.abs(line.figures[column]) - Math.abs(figure)) < HALF_CENT)
                 .findFirst();
         found.ifPresent(lines::remove);
@@ -102,6 +114,6 @@ final class AccountProofs {
     }
 
     private static boolean isCalled(LeftLine line) {
-        return line.row.texts().stream().anyMatch(RowLabels::mentionsBalance);
+        return line.row.texts().stream().anyMatch(RowLabels::namesBalance);
     }
 }

@@ -188,7 +188,7 @@ final class SumProofs {
         }
     }
 
-    /** The lines below "of which" are parts of the row above them if they add up to it wherever all of them have a figure. */
+    /** The lines below "of which" are parts of the row above them if they add up to it in most of the columns that they all fill. */
     private void proveParts() {
         for (int at = 0; at < all.size(); at++) {
             LeftLine first = all.get(at);

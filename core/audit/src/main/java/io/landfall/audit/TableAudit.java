@@ -178,7 +178,7 @@ final class TableAudit {
         Surroundings around = new Surroundings(fields, rows, lines);
         around.findHeaders();
         new SumProofs(sums, lines).prove();
-        if (fields.stream().anyMatch(field -> field.type() == Field.Type.DATE)) {
+        if (rows.hasSides() || fields.stream().anyMatch(field -> field.type() == Field.Type.DATE)) {
             new AccountProofs(rows, lines).prove();
         }
         new DerivedFigures(rows, lines).prove();

@@ -173,18 +173,22 @@ final class DraftSigns {
                         postings.isEmpty() || isJournal(postings, table.rows().isWhole());
             }
         }
-        List<Posting> all = ofTables.stream().flatMap(List::stream).toList();
+        // Files that have their signs already are rejected under the rule. Without it, they would be added to files
+        // that have none.
+        List<Posting> all = ofTables.stream()
+                .filter(postings -> !areSigned(postings) && postings.stream().anyMatch(posting -> posting.sign != 0))
+                .flatMap(List::stream)
+                .toList();
         long unsigned = all.stream().filter(posting -> posting.sign == 0).count();
-        if (isJournal
-                || unsigned > Math.max(1, all.size() / FEW)
-                || ofTables.stream().anyMatch(DraftSigns::areSigned)) {
+        if (isJournal || all.isEmpty() || unsigned > Math.max(1, all.size() / FEW)) {
             return Optional.empty();
         }
         Map<String, Object> value = new LinkedHashMap<>();
         value.put("column", side.column());
         value.put("negative", side.negative());
         value.put("positive", side.positive());
-        if (columns.merged(amount.name()).orElseThrow().sizes().least < 0) {
+        if (columns.merged(amount.name()).orElseThrow().sizes().least < 0
+                && ofTables.stream().noneMatch(DraftSigns::areSigned)) {
             value.put("reversals", true);
         }
         return Optional.of(Edit.of(amount.name(), Attribute.SIGN, value));

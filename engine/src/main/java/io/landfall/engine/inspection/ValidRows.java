@@ -34,8 +34,6 @@ final class ValidRows {
     /** The column that says debit or credit, or -1. */
     private final int side;
 
-    private final List<String> firstTexts;
-
     /** Starts with the first batch of a file that has so many rows. */
     ValidRows(TypedBatch first, long rows) {
         this.rows = rows;
@@ -51,9 +49,6 @@ final class ValidRows {
                 .filter(column -> kinds.get(column) == CellKind.TEXT && SideWords.signOf(text(first, 1, column)) != 0)
                 .findFirst()
                 .orElse(-1);
-        this.firstTexts = IntStream.range(0, first.selected() > 0 ? kinds.size() : 0)
-                .mapToObj(column -> kinds.get(column) == CellKind.TEXT ? text(first, 0, column) : "")
-                .toList();
     }
 
     /** Takes the next batch. Returns whether the rows so far may have lines that are none. */
@@ -70,15 +65,13 @@ final class ValidRows {
             return true;
         }
         add(batch);
-        return isLast && (!SumFinder.find(figures, Clues.NONE).isEmpty() || mayHaveBalances());
+        return isLast && (!SumFinder.find(figures, Clues.NONE).isEmpty() || hasTurnovers());
     }
 
-    /** Without turnovers, only its name sets a balance apart from a chance sum. */
-    private boolean mayHaveBalances() {
-        return kinds.contains(CellKind.TIME)
-                && Accounts.in(figures, line -> false).stream()
-                        .anyMatch(statement ->
-                                statement.hasTurnovers() || firstTexts.stream().anyMatch(RowLabels::mentionsBalance));
+    /** The screen of the rows has looked for the names of balances. */
+    private boolean hasTurnovers() {
+        return (side >= 0 || kinds.contains(CellKind.TIME))
+                && !Accounts.in(figures, line -> false, line -> false).isEmpty();
     }
 
     private boolean hasOddLabel(TypedBatch batch, int label, boolean isLast) {

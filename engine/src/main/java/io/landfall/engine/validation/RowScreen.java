@@ -15,6 +15,7 @@ import io.landfall.engine.layout.row.CutValue;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.format.record.Row;
 import io.landfall.format.value.MissingMarks;
+import io.landfall.format.value.RowLabels;
 import io.landfall.format.value.SideColumns;
 import io.landfall.format.value.SpelledValue;
 import io.landfall.format.value.TotalLabel;
@@ -69,7 +70,7 @@ public final class RowScreen {
     /** The columns of texts, without those whose allowed values are all plain. */
     private final int[] mayBeOdd;
 
-    /** By hash: the first and the last bytes of the labels of totals. */
+    /** By hash: the first and the last bytes of the labels of totals, and the first ones of balances. */
     private final boolean[] starts = new boolean[1 << EDGE_BITS];
 
     private final boolean[] ends = new boolean[1 << EDGE_BITS];
@@ -112,13 +113,20 @@ public final class RowScreen {
                                 .anyMatch(value -> isOdd(value, columns.get(index), false)))
                 .toArray();
         for (String word : TotalLabel.words()) {
-            String upper = word.toUpperCase(Locale.ROOT);
-            for (String form : List.of(word, upper, upper.charAt(0) + word.substring(1))) {
+            for (String form : spellings(word)) {
                 byte[] bytes = form.getBytes(charset);
                 starts[edge(bytes, 0)] = true;
                 ends[edge(bytes, bytes.length - EDGE)] = true;
             }
         }
+        for (String name : Vocabulary.of(Meaning.BALANCE)) {
+            spellings(name).forEach(form -> starts[edge(form.getBytes(charset), 0)] = true);
+        }
+    }
+
+    private static List<String> spellings(String word) {
+        String upper = word.toUpperCase(Locale.ROOT);
+        return List.of(word, upper, upper.charAt(0) + word.substring(1));
     }
 
     private static int edge(byte[] data, int at) {
@@ -462,6 +470,7 @@ public final class RowScreen {
         }
         return !onlyTotals
                 && (TotalLabel.of(text) != TotalLabel.NONE
+                        || RowLabels.namesBalance(text)
                         || text.startsWith("=")
                         || text.startsWith("---")
                         || text.startsWith(" \"")

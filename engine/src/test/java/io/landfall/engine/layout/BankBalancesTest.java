@@ -6,6 +6,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Check;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,7 +61,7 @@ class BankBalancesTest {
         String[] ends = balances.split("\\|", -1);
 
         assertThat(details(HEADER + "2026-03-01;Previous balance;" + ends[0] + "\n" + PAYMENTS
-                        + "2026-03-31;New balance;" + ends[1] + "\n"))
+                        + "2026-03-31;Ending balance;" + ends[1] + "\n"))
                 .isEqualTo(DETAILS);
     }
 
@@ -122,5 +124,57 @@ class BankBalancesTest {
                 2026-04-01;Wages;2150.75;EUR;K
                 2026-04-02;Rent;950.55;EUR;D
                 """)).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "845.50 K,845.50 K,1691.00 K,1691.00 K,73.15 D,310.40 D",
+                "2412.57 K,956.25 D,250.31 D,1206.56 D,1206.01 K,17.80 D",
+                "2517.35 K,462.75 D,462.75 D,2517.35 K,925.50 D",
+                "100.00 K,200.00 K,50.00 D,70.00 D,300.00 K,120.00 D"
+            })
+    void keepsPaymentsThatAddUpToEachOther(String amounts) throws IOException {
+        List<String> payments = List.of(amounts.split(",", -1));
+        String text = HEADER
+                + IntStream.range(0, payments.size())
+                        .mapToObj(at -> "2026-03-01;Item " + (char) ('A' + at) + ";"
+                                + payments.get(at).replace(" ", ";EUR;") + "\n")
+                        .collect(Collectors.joining());
+
+        assertThat(details(text)).hasSameSizeAs(payments);
+    }
+
+    @Test
+    void keepsPaymentsThatMentionABalance() throws IOException {
+        assertThat(details("""
+                Date;Details;Amount
+                2026-03-01;Balance for wedding;1262.50
+                2026-03-03;Deposit;387.50
+                2026-03-09;Balance for party;1650.00
+                2026-03-14;Deposit;412.75
+                """)).hasSize(4);
+    }
+
+    @Test
+    void leavesOutTheBalancesOfAQuietMonthAndOfAStatementThatRunsBackwards() throws IOException {
+        assertThat(details(HEADER + """
+                2026-04-30;Closing balance;1615.57;EUR;K
+                2026-04-15;Fee;4.50;EUR;D
+                2026-04-01;Opening balance;1620.07;EUR;K
+                2026-03-31;Closing balance;1620.07;EUR;K
+                """ + PAYMENTS + "2026-03-01;Opening balance;733.19;EUR;K\n"))
+                .containsExactly("Fee", "Timber", "Invoice 12", "Paint", "Invoice 13", "Nails");
+    }
+
+    @Test
+    void asksAboutBalancesThatDoNotDifferByThePayments() throws IOException {
+        String text = HEADER + "2026-03-01;Opening balance;733.19;EUR;K\n" + PAYMENTS
+                + "2026-03-31;Closing balance;1520.07;EUR;K\n";
+        DatasetContract contract =
+                Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
+
+        assertThat(Reading.question(contract, text).text().english()).contains("2 (", "8 (");
+        assertThat(Reading.recommended(contract, text).rows()).hasSize(5);
     }
 }

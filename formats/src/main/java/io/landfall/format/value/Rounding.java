@@ -26,4 +26,13 @@ public final class Rounding {
         double ofParts = areExact ? 0 : unit * Math.min(parts / 2.0, 1.5 * Math.sqrt((double) parts));
         return ofParts + unitOfSum / 2 + NOISE * size;
     }
+
+    /** How many digits an amount has without the zeros at its end, down to cents: about 2 for 1,200, and 5 for 120.35. */
+    public static double digits(double amount) {
+        long cents = Math.round(Math.abs(amount) * 100);
+        while (cents > 0 && cents % 10 == 0) {
+            cents /= 10;
+        }
+        return cents == 0 ? 0 : Math.log10((double) cents);
+    }
 }

@@ -25,6 +25,12 @@ public final class RowLabels {
     /** So many labels show an order. */
     public static final int MAX_IN_ORDER = 100;
 
+    private static final int MIN_BALANCE_LENGTH = 3;
+    private static final String[] BALANCE_STARTS = Vocabulary.of(Meaning.BALANCE).stream()
+            .map(name -> name.substring(0, MIN_BALANCE_LENGTH))
+            .distinct()
+            .toArray(String[]::new);
+
     private RowLabels() {}
 
     private static List<String> beginnings(Meaning meaning) {
@@ -145,8 +151,16 @@ public final class RowLabels {
                 && text.chars().noneMatch(Character::isLowerCase);
     }
 
-    /** Whether a text has a word of what an account holds, as in "Previous balance". */
-    public static boolean mentionsBalance(String text) {
-        return Vocabulary.occursIn(Meaning.BALANCE, text) || Vocabulary.occursIn(Meaning.LEVEL, text);
+    /** Whether a text begins as an opening or a closing balance is called. Most texts are refused by their first letters. */
+    public static boolean namesBalance(String text) {
+        if (text.length() < MIN_BALANCE_LENGTH) {
+            return false;
+        }
+        for (String start : BALANCE_STARTS) {
+            if (text.regionMatches(true, 0, start, 0, MIN_BALANCE_LENGTH)) {
+                return Vocabulary.starts(Meaning.BALANCE, text);
+            }
+        }
+        return false;
     }
 }

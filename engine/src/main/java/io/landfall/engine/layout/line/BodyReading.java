@@ -119,7 +119,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
                                 : source == Source.ANSWER ? decided.answered() : decided.likeAnswered(),
                         line.number);
             }
-            if (line.role == Role.SUM || line.isFixed || line.has(Sign.BALANCE)) {
+            if (line.role == Role.SUM || line.isFixed || line.hasAny(Sign.BALANCE, Sign.BALANCE_WORD)) {
                 LineDecisions.add(decided.weighed(), line.number);
             }
         }

@@ -32,6 +32,7 @@ final class CellSigns {
     private final int[] naming;
     private final int lastNamed;
     private final int sideField;
+    private final boolean mayBePayments;
     private final boolean hasTypes;
     private final double[] figures;
 
@@ -63,6 +64,7 @@ final class CellSigns {
                         && SideWords.fill(examples.stream().map(row -> row.text(field))))
                 .findFirst()
                 .orElse(-1);
+        this.mayBePayments = sideField >= 0 || shape.kinds().contains(CellKind.TIME);
         this.hasTypes = shape.hasTypes();
         this.figures = new double[columns];
     }
@@ -102,6 +104,7 @@ final class CellSigns {
         }
         line.set(hasValues || (row.hasSum() && !isName) ? Sign.VALUES : Sign.NO_VALUES, true);
         line.set(Sign.NO_NUMBERS, hasValues && !row.hasSum() && hasNoNumber());
+        line.set(Sign.BALANCE_WORD, hasValues && label < 0 && hasBalanceWord(row));
         readNames(row, label, line);
         if (!line.has(Sign.NAMED) || !hasValues || words > 0 || filled <= 2 || text.endsWith(":")) {
             readOddities(row, text, line);
@@ -110,6 +113,17 @@ final class CellSigns {
         line.name = naming.length == 0 ? 0 : row.text(naming[naming.length - 1]).hashCode();
         above = Optional.of(new Above(row, label, line));
         return figures;
+    }
+
+    private boolean hasBalanceWord(Row row) {
+        for (int at = 0; mayBePayments && at < naming.length; at++) {
+            String text = kinds[naming[at]] == CellKind.TEXT ? row.text(naming[at]) : "";
+            // "Übertrag" is also a transfer.
+            if (RowLabels.namesBalance(text) && !Vocabulary.starts(Meaning.CARRIED, text)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** See {@link Figures#side}. */

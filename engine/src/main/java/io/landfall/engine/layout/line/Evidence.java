@@ -1,6 +1,8 @@
 package io.landfall.engine.layout.line;
 
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.Remarks;
+import io.landfall.engine.layout.sum.Accounts;
 import io.landfall.engine.layout.sum.Clues;
 import io.landfall.engine.layout.sum.Figures;
 import io.landfall.engine.layout.sum.Sum;
@@ -42,6 +44,9 @@ final class Evidence implements Clues {
 
     private static final int MAX_COMPARED = 300;
 
+    /** Those of two months without any payment. */
+    private static final int MAX_QUIET_BALANCES = 4;
+
     /** A line has more than its rows list, rather than a wrong sum, if it is so many times as large in each of several columns. */
     private static final double BEYOND_ROWS = 1.25;
 
@@ -56,13 +61,33 @@ final class Evidence implements Clues {
     private double[] hints = new double[0];
     private List<WiderLines.Total> wider = List.of();
 
-    Evidence(Body body) throws IOException {
+    Evidence(Body body) {
         this.body = body;
         this.lines = body.lines;
         this.hasOnlyRows = hasOnlyRows(body);
-        Balances.sign(body);
+        signBalances();
         Places.sign(body);
         this.areNamelessRare = 10 * body.count(Sign.NO_NAME) < lines.size();
+    }
+
+    /** Where no such line looks like a row, other signs suffice. A table that has many lines with such a name lists balances. */
+    private void signBalances() {
+        if (2 * body.count(Sign.BALANCE_WORD) > lines.size() + MAX_QUIET_BALANCES) {
+            lines.forEach(line -> line.set(Sign.BALANCE_WORD, false));
+        }
+        if (body.shape.kinds().contains(CellKind.TIME) || body.figures.hasSides()) {
+            List<Line> proven = Accounts.in(
+                            body.figures,
+                            index ->
+                                    lines.get(index).isFixed && lines.get(index).isRow(),
+                            index -> lines.get(index).has(Sign.BALANCE_WORD))
+                    .stream()
+                    .mapToObj(lines::get)
+                    .toList();
+            if (proven.stream().anyMatch(line -> line.isUsual() && !line.isFixed)) {
+                proven.forEach(line -> line.set(Sign.BALANCE, true));
+            }
+        }
     }
 
     /** Whether the usual lines of a table are rows whatever their numbers are. */
@@ -82,7 +107,7 @@ final class Evidence implements Clues {
         return line.isFixed
                 ? !line.isRow()
                 : ignored.get(index)
-                        || line.has(Sign.BALANCE)
+                        || line.hasAny(Sign.BALANCE, Sign.BALANCE_WORD)
                         || (line.has(Sign.STATISTIC_WORD) && line.has(Sign.BESIDE_STATISTIC));
     }
 
@@ -151,7 +176,8 @@ final class Evidence implements Clues {
             line.isProven = false;
             line.isExact = false;
             boolean isRow = line.isFixed
-                    || line.hasAny(Sign.ABOVE_ITS_PART, Sign.STATISTIC_WORD, Sign.INTERLEAVED, Sign.BALANCE)
+                    || line.hasAny(
+                            Sign.ABOVE_ITS_PART, Sign.STATISTIC_WORD, Sign.INTERLEAVED, Sign.BALANCE, Sign.BALANCE_WORD)
                     || (hasOnlyRows && line.isUsual());
             hints[line.index] = isRow ? Double.NEGATIVE_INFINITY : line.odds(Role.SUM) - PRIOR;
         }

@@ -59,6 +59,8 @@ enum Sign {
     /** That label has a legal form, or a word that names often have: "Lump sum". */
     USUAL_NAME(-1, 0, 0),
     STATISTIC_WORD(1.8, 0, 0),
+    /** It has all cells of a payment, and is called an opening or a closing balance. Without proof, the file asks. */
+    BALANCE_WORD(0, 0, 12),
     /** The next line says "of which", so this one is the item. */
     ABOVE_ITS_PART(-20, 0, 0),
     NOTE_MARK(0, 0, 2.2),

@@ -1,6 +1,7 @@
 package io.landfall.engine.layout.row;
 
 import io.landfall.format.record.Row;
+import io.landfall.format.value.RowLabels;
 import io.landfall.format.value.TotalLabel;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
@@ -78,7 +79,7 @@ public final class Remarks {
 
     /** Whether a row is called like the balance that a statement opens or closes with. */
     public static boolean isBalance(Row row) {
-        return row.texts().stream().limit(2).anyMatch(text -> Vocabulary.starts(Meaning.BALANCE, text));
+        return row.texts().stream().limit(2).anyMatch(RowLabels::namesBalance);
     }
 
     /** Whether dated rows name their side of an account. A debit has the sum of its credits, and is a row. */

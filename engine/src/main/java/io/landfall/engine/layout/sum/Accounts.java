@@ -1,12 +1,14 @@
 package io.landfall.engine.layout.sum;
 
+import io.landfall.format.value.Rounding;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds the statements of an account by their arithmetic. A bank may write balances and turnovers like payments, with a date and a side:
+ * Finds the balances and turnovers of an account by their arithmetic. A bank may write them like payments, with a date and a side:
  *
  * <pre>
  * 01.03.;Opening balance;100.00;C
@@ -17,131 +19,162 @@ import java.util.stream.IntStream;
  * 31.03.;Closing balance;55.00;C
  * </pre>
  *
- * A file may have several such statements, one below the other.
+ * Payments recur and add up to each other, so one match proves nothing. It takes two different sums on one date, or two lines that are
+ * called balances. A file may have several such statements, one below the other.
  */
 public final class Accounts {
     private static final int MAX_COLUMNS = 4;
     private static final double HALF_CENT = 0.005;
 
-    /** Smaller amounts add up to each other by chance. */
-    private static final double MIN_TURNOVER = 100;
+    /** The digits that the sums need together. */
+    private static final double BEYOND_CHANCE = 7;
 
     private final Figures figures;
     private final int column;
     private final IntPredicate isRow;
+    private final IntPredicate isCalled;
     private final int[] lines;
 
-    /**
-     * A statement. Without turnovers, its closing balance is like any total, and its opening balance like the first part of that.
-     *
-     * @param first its first line
-     * @param end the lines with its turnovers and its closing balance
-     * @param closing the line with the balance of all lines above {@code end}, or -1
-     * @param hasTurnovers whether the lines of {@code end} prove each other
-     * @param mayOpen whether the first line has no part in the turnovers
-     */
-    public record Statement(int first, List<Integer> end, int closing, boolean hasTurnovers, boolean mayOpen) {}
+    /** The payments of one side: their sum, and the largest. */
+    private record Side(double sum, double largest, int count) {
+        static final Side NONE = new Side(0, 0, 0);
 
-    /** What came in and went out, by the sides of the lines or else by their signs. */
-    private record Turnover(double in, double out, int lines) {
-        static final Turnover NONE = new Turnover(0, 0, 0);
+        Side plus(double amount) {
+            return new Side(sum + amount, Math.max(largest, Math.abs(amount)), count + 1);
+        }
+
+        /** Twice the same rent is no sum. */
+        boolean isVaried() {
+            return count > 1 && !isNear(sum, count * largest);
+        }
     }
 
-    private Accounts(Figures figures, int column, IntPredicate isRow) {
+    /** What came in and went out, by the sides of the lines or else by their signs. */
+    private record Turnover(Side in, Side out) {
+        static final Turnover NONE = new Turnover(Side.NONE, Side.NONE);
+    }
+
+    /** The lines that end a statement, and whether they prove its first line to be the opening balance. */
+    private record End(int lines, boolean hasOpening) {
+        static final End NONE = new End(0, false);
+    }
+
+    private Accounts(Figures figures, int column, IntPredicate isRow, IntPredicate isCalled) {
         this.figures = figures;
         this.column = column;
         this.isRow = isRow;
+        this.isCalled = isCalled;
         this.lines = IntStream.range(0, figures.size())
                 .filter(line -> !Double.isNaN(figures.value(line, column)))
                 .toArray();
     }
 
-    /** Takes the lines that are known to be rows. */
-    public static List<Statement> in(Figures figures, IntPredicate isRow) {
-        List<Statement> found = new ArrayList<>();
+    /**
+     * The lines that are proven to be balances or turnovers.
+     *
+     * @param isRow whether a line is known to be a row
+     * @param isCalled whether it is called an opening or a closing balance
+     */
+    public static BitSet in(Figures figures, IntPredicate isRow, IntPredicate isCalled) {
+        BitSet found = new BitSet();
         for (int column = 0; column < Math.min(MAX_COLUMNS, figures.columns()) && !figures.isFolded(); column++) {
-            new Accounts(figures, column, isRow).addStatements(found);
+            new Accounts(figures, column, isRow, isCalled).addTo(found);
         }
         return found;
     }
 
-    private void addStatements(List<Statement> found) {
+    private void addTo(BitSet found) {
         int first = 0;
         Turnover rest = Turnover.NONE;
-        for (int at = 1; at < lines.length; at++) {
-            if (rest.lines > 0 && mayEnd(lines[at], lines[first], rest)) {
-                Statement without = ending(first, at, rest, rest);
-                Statement with = ending(first, at, rest, plus(rest, lines[first]));
-                Statement best = with.end.size() > without.end.size() ? with : without;
-                if (best.hasTurnovers || best.closing >= 0) {
-                    found.add(best);
-                    at += best.end.size();
-                    first = at;
-                    rest = Turnover.NONE;
-                    continue;
-                }
+        int at = 1;
+        while (at < lines.length) {
+            End end = endAt(at, lines[first], rest);
+            IntStream.range(at, at + end.lines).forEach(each -> found.set(lines[each]));
+            if (end.hasOpening) {
+                found.set(lines[first]);
             }
-            rest = plus(rest, lines[at]);
+            if (end.lines > 0 || isCalled.test(lines[at])) {
+                first = at + end.lines;
+                rest = Turnover.NONE;
+                at = first + 1;
+            } else {
+                rest = plus(rest, lines[at++]);
+            }
         }
     }
 
-    private boolean mayEnd(int line, int first, Turnover rest) {
-        return Math.abs(rest.in) + Math.abs(rest.out) >= MIN_TURNOVER
-                && (isClosing(line, first, rest) || side(line, rest) != 0 || side(line, plus(rest, first)) != 0);
+    private End endAt(int at, int first, Turnover rest) {
+        int line = lines[at];
+        Turnover all = plus(rest, first);
+        if (!isClosing(line, first, rest) && side(line, rest) == 0 && side(line, all) == 0) {
+            return End.NONE;
+        }
+        End opened = isRow.test(first) ? End.NONE : end(at, first, rest, true);
+        return opened.hasOpening || isCalled.test(first) ? opened : end(at, first, rest, false);
     }
 
     /** Each turnover and the closing balance stand once, in any order. */
-    private Statement ending(int first, int from, Turnover rest, Turnover turnover) {
+    private End end(int from, int first, Turnover rest, boolean mayOpen) {
+        Turnover turnover = mayOpen ? rest : plus(rest, first);
+        List<Double> sums = new ArrayList<>();
         boolean hasIn = false;
         boolean hasOut = false;
         int closing = -1;
         int to = from;
-        for (; to < lines.length && !isRow.test(lines[to]); to++) {
-            int side = side(lines[to], turnover);
-            if (side != 0 && !(side > 0 ? hasIn : hasOut)) {
-                hasIn |= side > 0;
-                hasOut |= side < 0;
-            } else if (closing < 0 && isClosing(lines[to], lines[first], rest)) {
-                closing = lines[to];
-            } else {
+        for (; to < lines.length && mayFollow(lines[to], lines[from]); to++) {
+            int line = lines[to];
+            int side = isCalled.test(line) ? 0 : side(line, turnover);
+            boolean isTurnover = side != 0 && !(side > 0 ? hasIn : hasOut);
+            if (!isTurnover && (closing >= 0 || !isClosing(line, first, rest))) {
                 break;
             }
+            hasIn |= isTurnover && side > 0;
+            hasOut |= isTurnover && side < 0;
+            closing = isTurnover ? closing : line;
+            if (!isTurnover || (side > 0 ? turnover.in : turnover.out).isVaried()) {
+                sums.add(Math.abs(figure(line)));
+            }
         }
-        // A side without payments may have no line. The closing balance then takes its place in the proof.
-        boolean hasBoth = turnover.in == 0 || turnover.out == 0
-                ? (turnover.in == 0 ? hasOut : hasIn) && closing >= 0 && figures.side(closing) != 0
-                : hasIn && hasOut;
-        // Payments recur, and the two sides of a journal are equal.
-        boolean isBeyondChance = !isNear(turnover.in, turnover.out)
-                && (closing >= 0 ? !repeatsFirst(closing, first) : turnover.lines > 2 && to == lines.length);
-        return new Statement(
-                lines[first],
-                IntStream.range(from, to).mapToObj(at -> lines[at]).toList(),
-                closing,
-                hasBoth && isBeyondChance && turnover.lines > 1,
-                turnover.lines == rest.lines);
+        boolean areCalled = mayOpen && closing >= 0 && isCalled.test(first) && isCalled.test(closing);
+        // A side without payments may have no line. Amid payments, which give chance more places, all lines are needed.
+        boolean hasTurnovers = to == lines.length
+                ? (hasIn || turnover.in.count == 0) && (hasOut || turnover.out.count == 0)
+                : hasIn && hasOut && closing >= 0;
+        return areCalled || (hasTurnovers && areBeyondChance(sums))
+                ? new End(to - from, mayOpen && (closing >= 0 || isCalled.test(first)))
+                : End.NONE;
     }
 
-    private boolean repeatsFirst(int line, int first) {
-        return isNear(figure(line), figure(lines[first]));
+    private boolean mayFollow(int line, int firstOfEnd) {
+        return !isRow.test(line) && figures.time(line) == figures.time(firstOfEnd);
+    }
+
+    private static boolean areBeyondChance(List<Double> sums) {
+        List<Double> distinct = sums.stream().filter(sum -> sum > 0).distinct().toList();
+        return distinct.size() > 1
+                && distinct.stream().mapToDouble(Rounding::digits).sum() >= BEYOND_CHANCE;
     }
 
     /** 1 or -1 if a line has what came in or what went out; otherwise 0. */
     private int side(int line, Turnover turnover) {
-        int side = figures.side(line);
-        if (side >= 0 && isNear(figure(line), turnover.in)) {
+        if (figures.side(line) >= 0 && isNear(figure(line), turnover.in.sum)) {
             return 1;
         }
-        return side <= 0 && isNear(side == 0 ? Math.abs(figure(line)) : figure(line), turnover.out) ? -1 : 0;
+        return figures.side(line) <= 0 && isNear(-signed(line), turnover.out.sum) ? -1 : 0;
     }
 
+    /** A statement may begin with its newest line. */
     private boolean isClosing(int line, int first, Turnover rest) {
-        return isNear(signed(line), signed(first) + rest.in - rest.out);
+        double net = rest.in.sum - rest.out.sum;
+        return isNear(signed(line), signed(first) + net)
+                || (isCalled.test(line) && isCalled.test(first) && isNear(signed(line), signed(first) - net));
     }
 
     private Turnover plus(Turnover sum, int line) {
         boolean isOut = figures.side(line) == 0 ? figure(line) < 0 : figures.side(line) < 0;
-        return new Turnover(sum.in + (isOut ? 0 : signed(line)), sum.out - (isOut ? signed(line) : 0), sum.lines + 1);
+        return isOut
+                ? new Turnover(sum.in, sum.out.plus(-signed(line)))
+                : new Turnover(sum.in.plus(signed(line)), sum.out);
     }
 
     private double figure(int line) {

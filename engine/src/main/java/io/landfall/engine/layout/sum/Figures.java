@@ -94,6 +94,10 @@ public final class Figures {
         }
     }
 
+    public boolean hasSides() {
+        return !debits.isEmpty() || !credits.isEmpty();
+    }
+
     /** -1 for a debit and 1 for a credit, where a column says so; otherwise 0. It is not kept for folded lines. */
     public int side(int line) {
         return debits.get(line) ? -1 : credits.get(line) ? 1 : 0;
