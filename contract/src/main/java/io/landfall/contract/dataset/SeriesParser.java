@@ -5,6 +5,7 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.series.SeriesRules.KeyScope;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
+import io.landfall.contract.reading.Spelling.DateOrder;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,7 +54,8 @@ final class SeriesParser {
                 document.at(at("complete")).asBoolean(),
                 document.choice(at("keyScope"), kind().defaultScope()),
                 document.choice(at("date"), DateSource.MODIFIED),
-                dateColumn());
+                dateColumn(),
+                document.text(at("dateOrder")).map(any -> document.choice(at("dateOrder"), DateOrder.DMY)));
         checkKind(series, !rules.keys().isEmpty(), time);
         checkDate(series, times(columns), mode);
         checkOlderProperties(rules);

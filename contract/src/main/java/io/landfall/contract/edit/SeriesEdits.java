@@ -12,6 +12,7 @@ import java.util.Optional;
 /** Changes {@code landfall.series}. It and the older properties that it stands for remove each other. */
 final class SeriesEdits {
     private static final String DATE_COLUMN = "dateColumn";
+    private static final String DATE_ORDER = "dateOrder";
 
     private final ContractEditor editor;
     private final String oldDateColumn;
@@ -64,6 +65,12 @@ final class SeriesEdits {
         JsonNode value = edit.to().size() == 1 && edit.to().has("kind")
                 ? edit.to().get("kind")
                 : edit.to().deepCopy();
+        // The editor has no field for the order, and the names of the files stay as they are.
+        if (value instanceof ObjectNode options
+                && options.path("date").asText().matches("file|folder")
+                && declared().has(DATE_ORDER)) {
+            options.putIfAbsent(DATE_ORDER, declared().get(DATE_ORDER));
+        }
         editor.setProperty(editor.root(), SeriesRules.PROPERTY, edit.isUnset() ? "" : value);
         if (!edit.isUnset()) {
             new DatasetEdits(editor).publish("sameKey", "");

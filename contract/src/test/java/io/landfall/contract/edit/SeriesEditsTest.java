@@ -63,12 +63,22 @@ class SeriesEditsTest {
         assertThat(shop().contract().series()).isEmpty();
         assertThat(shop("series: additions").contract().series())
                 .contains(new SeriesRules(
-                        Kind.ADDITIONS, false, KeyScope.DATASET, DateSource.MODIFIED, Optional.empty()));
+                        Kind.ADDITIONS,
+                        false,
+                        KeyScope.DATASET,
+                        DateSource.MODIFIED,
+                        Optional.empty(),
+                        Optional.empty()));
         assertThat(shop("series: {kind: snapshots, date: file, dateColumn: day}")
                         .contract()
                         .series())
-                .contains(
-                        new SeriesRules(Kind.SNAPSHOTS, false, KeyScope.SNAPSHOT, DateSource.FILE, Optional.of("day")));
+                .contains(new SeriesRules(
+                        Kind.SNAPSHOTS,
+                        false,
+                        KeyScope.SNAPSHOT,
+                        DateSource.FILE,
+                        Optional.of("day"),
+                        Optional.empty()));
     }
 
     @ParameterizedTest

@@ -53,6 +53,10 @@ final class DateSpellings {
     private static final Pattern FULL_YEAR = Pattern.compile(YEAR);
     private static final Pattern BARE_YEAR = Pattern.compile(NO_NUMBER_SIGN + YEAR + "(?!\\d)");
 
+    /** Numbers the pages or parts of one document, as in "2026 - 0007". No day and month begin with two zeros. */
+    private static final Pattern COUNTER =
+            Pattern.compile("(?<!\\d)00\\d\\d+|(?<!\\p{L})(?:part|page|часть|стр)[-_. ]{0,2}\\d{1,3}(?!\\d)");
+
     /** Within a group the leftmost match wins. A later group only sees what the earlier ones leave. */
     private static final List<List<Form>> FORMS = List.of(
             List.of(
@@ -91,6 +95,25 @@ final class DateSpellings {
 
     /** The dates of a text in lower case, from left to right. */
     static List<DateInText> in(String text) {
+        return in(text, Optional.empty());
+    }
+
+    /** The same in a known order, for each date that can have it. Without one, the day comes first if there are dots. */
+    static List<DateInText> in(String text, Optional<DateOrder> known) {
+        return inAllOrders(text).stream()
+                .map(date -> known.or(() -> Optional.of(DateOrder.DMY).filter(any -> hasDots(date, text)))
+                        .filter(date.meanings()::containsKey)
+                        .map(date::in)
+                        .orElse(date))
+                .toList();
+    }
+
+    static boolean hasDots(DateInText date, String text) {
+        return text.charAt(date.start() + 1) == '.' || text.charAt(date.start() + 2) == '.';
+    }
+
+    /** The dates of a text in lower case, each with all its meanings. */
+    static List<DateInText> inAllOrders(String text) {
         if (!mayHaveYear(text)) {
             return List.of();
         }
@@ -107,10 +130,12 @@ final class DateSpellings {
             }
         }
         // Beside other numbers or a month, a year is part of a spelling that is not known here.
-        Matcher year = BARE_YEAR.matcher(text);
+        String uncounted = COUNTER.matcher(text)
+                .replaceAll(counter -> "|".repeat(counter.group().length()));
+        Matcher year = BARE_YEAR.matcher(uncounted);
         if (found.isEmpty()
                 && year.find()
-                && shape(text).equals(year.replaceFirst("0"))
+                && shape(uncounted).equals(year.replaceFirst("0"))
                 && year.reset().find()) {
             found.add(endOf(year, 12, 12));
         }
@@ -212,15 +237,11 @@ final class DateSpellings {
                         DateOrder.YMD));
     }
 
-    /** With dots the day comes first, if it can. */
     private static Form numbers(String expression) {
-        return new Form(expression, match -> {
-            DateInText date =
-                    days(match, List.of(match.group("a"), match.group("b"), match.group("y")), DateOrder.values());
-            return match.group("s").equals(".") && date.meanings().containsKey(DateOrder.DMY)
-                    ? date.in(DateOrder.DMY)
-                    : date;
-        });
+        return new Form(
+                expression,
+                match ->
+                        days(match, List.of(match.group("a"), match.group("b"), match.group("y")), DateOrder.values()));
     }
 
     private static DateInText days(Matcher match, List<String> parts, DateOrder... orders) {

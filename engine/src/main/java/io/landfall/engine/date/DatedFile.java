@@ -65,8 +65,12 @@ public final class DatedFile {
         Content found = place == DateSource.FILE || place == DateSource.FOLDER
                 ? new Content(Optional.empty(), Map.of())
                 : content();
-        List<DatedText> texts =
-                FileDates.texts(place, contract.senders().withinFolder(path), found.layout(), found.parameters());
+        List<DatedText> texts = FileDates.texts(
+                place,
+                contract.senders().withinFolder(path),
+                FileDates.order(contract),
+                found.layout(),
+                found.parameters());
         return texts.size() == 1 ? texts.get(0) : new DatedText(place, "");
     }
 

@@ -46,24 +46,28 @@ final class DatedText {
     private final List<DateInText> found;
 
     DatedText(DateSource source, String written) {
+        this(source, written, Optional.empty());
+    }
+
+    private DatedText(DateSource source, String written, Optional<DateOrder> order) {
         this.source = source;
         this.written = written;
         String composed = NameSpellings.composed(written.substring(0, Math.min(MAX_LENGTH, written.length())));
         this.text = SPACE.matcher(composed.toLowerCase(Locale.ROOT)).replaceAll(" ");
-        this.found = DateSpellings.in(text);
+        this.found = DateSpellings.in(text, order);
     }
 
     /** The folders or the name of a path. A name may end a date that its folders begin, as in {@code 2026/03/16.csv}. */
-    static DatedText ofPath(DateSource source, String path) {
+    static DatedText ofPath(DateSource source, String path, Optional<DateOrder> order) {
         int slash = path.lastIndexOf('/');
         if (source == DateSource.FOLDER) {
-            return new DatedText(source, path.substring(0, Math.max(0, slash)));
+            return new DatedText(source, path.substring(0, Math.max(0, slash)), order);
         }
-        DatedText name = new DatedText(source, path.substring(slash + 1));
+        DatedText name = new DatedText(source, path.substring(slash + 1), order);
         if (name.hasDate() || slash < 0) {
             return name;
         }
-        DatedText whole = new DatedText(source, path);
+        DatedText whole = new DatedText(source, path, order);
         return whole.found.stream().anyMatch(date -> date.end() > whole.text.lastIndexOf('/')) ? whole : name;
     }
 

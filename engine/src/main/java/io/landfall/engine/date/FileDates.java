@@ -12,6 +12,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.text.NameSpellings;
 import io.landfall.engine.layout.decision.Decisions;
@@ -50,7 +51,9 @@ public final class FileDates {
     public static Optional<LocalDateTime> ofPath(DatasetContract contract, String path) {
         DateSource source = source(contract);
         return source == DateSource.FILE || source == DateSource.FOLDER
-                ? unasked(List.of(DatedText.ofPath(source, contract.senders().withinFolder(path))), Map.of())
+                ? unasked(
+                        List.of(DatedText.ofPath(source, contract.senders().withinFolder(path), order(contract))),
+                        Map.of())
                 : Optional.empty();
     }
 
@@ -59,7 +62,7 @@ public final class FileDates {
         return Optional.ofNullable(parameters.get(parameter(source(contract))))
                 .map(LocalDateTime::parse)
                 .or(() -> Stream.of(DateSource.FILE, DateSource.FOLDER)
-                        .map(source -> DatedText.ofPath(source, path))
+                        .map(source -> DatedText.ofPath(source, path, order(contract)))
                         .filter(text -> text.hasDate() && !text.isBareYear())
                         .findFirst()
                         .flatMap(text -> unasked(List.of(text), Map.of())))
@@ -75,7 +78,8 @@ public final class FileDates {
         String path = contract.senders().withinFolder(entry.file().name());
         return Optional.ofNullable(entry.parameters().get(parameter(source)))
                 .map(LocalDateTime::parse)
-                .or(() -> unasked(texts(source, path, entry.layout(), entry.parameters()), entry.allAnswers()));
+                .or(() -> unasked(
+                        texts(source, path, order(contract), entry.layout(), entry.parameters()), entry.allAnswers()));
     }
 
     /** The date that an inspected file has in the contract's place, if that needs no question. */
@@ -86,6 +90,7 @@ public final class FileDates {
                         texts(
                                 source(contract),
                                 contract.senders().withinFolder(path),
+                                order(contract),
                                 content.layout(),
                                 content.parameters()),
                         Map.of());
@@ -149,8 +154,12 @@ public final class FileDates {
             }
             return dates;
         }
-        List<DatedText> texts =
-                texts(source(contract), contract.senders().withinFolder(path), found.layout(), found.parameters());
+        List<DatedText> texts = texts(
+                source(contract),
+                contract.senders().withinFolder(path),
+                order(contract),
+                found.layout(),
+                found.parameters());
         if (texts.stream().noneMatch(DatedText::hasDate)) {
             return List.of();
         }
@@ -224,10 +233,14 @@ public final class FileDates {
 
     /** The date that a file has in a place; of several sheets the latest, if each has one. */
     public static Optional<Offered> offered(
-            DateSource source, String path, List<String> sheets, Map<String, String> titles) {
+            DateSource source,
+            String path,
+            Optional<DateOrder> order,
+            List<String> sheets,
+            Map<String, String> titles) {
         List<DatedText> texts = source == DateSource.SHEET
                 ? sheets.stream().map(sheet -> new DatedText(source, sheet)).toList()
-                : texts(source, path, Optional.empty(), titles);
+                : texts(source, path, order, Optional.empty(), titles);
         return !texts.isEmpty() && texts.stream().allMatch(DatedText::hasDate)
                 ? Optional.of(new Offered(
                         unasked(texts, Map.of()),
@@ -243,6 +256,10 @@ public final class FileDates {
 
     static DateSource source(DatasetContract contract) {
         return contract.series().map(SeriesRules::date).orElse(DateSource.MODIFIED);
+    }
+
+    static Optional<DateOrder> order(DatasetContract contract) {
+        return contract.series().flatMap(SeriesRules::dateOrder);
     }
 
     private static String parameter(DateSource source) {
@@ -269,10 +286,14 @@ public final class FileDates {
 
     /** One text for the file, or one for each of its tables. */
     static List<DatedText> texts(
-            DateSource source, String path, Optional<TableLayout> layout, Map<String, String> parameters) {
+            DateSource source,
+            String path,
+            Optional<DateOrder> order,
+            Optional<TableLayout> layout,
+            Map<String, String> parameters) {
         return switch (source) {
             case ROWS, MODIFIED -> List.of();
-            case FILE, FOLDER -> List.of(DatedText.ofPath(source, path));
+            case FILE, FOLDER -> List.of(DatedText.ofPath(source, path, order));
             case TITLE -> List.of(title(parameters));
             case SHEET ->
                 layout.map(found -> found.tables().stream()

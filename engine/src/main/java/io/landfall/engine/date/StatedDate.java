@@ -21,7 +21,7 @@ public record StatedDate(DateSource place, LocalDate first, LocalDateTime date, 
 
     /** The unambiguous date in the name of a path. */
     public static Optional<StatedDate> ofName(String path) {
-        return DatedText.ofPath(DateSource.FILE, path).stated();
+        return DatedText.ofPath(DateSource.FILE, path, Optional.empty()).stated();
     }
 
     LocalDate last() {

@@ -1,10 +1,18 @@
 package io.landfall.engine.draft;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.ContractEditor;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.engine.date.FileDates;
+import io.landfall.engine.date.UsualOrder;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +46,31 @@ final class DraftDates {
             }
         }
         return best;
+    }
+
+    /** Gives all files the order of day and month that their paths show, if there is one. */
+    static void settleOrder(List<FileSample> files) {
+        UsualOrder.of(files.stream().map(FileSample::name).toList())
+                .ifPresent(order -> files.forEach(file -> file.inOrder(Optional.of(order))));
+    }
+
+    /** The document with the order of a file, if its series takes dates from paths. */
+    static String withOrder(String yaml, FileSample file) {
+        if (file.order().isEmpty()) {
+            return yaml;
+        }
+        ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
+        return editor.property(editor.root(), SeriesRules.PROPERTY) instanceof ObjectNode series
+                        && series.path("date").asText().matches("file|folder")
+                ? TableDraft.edited(
+                        yaml,
+                        List.of(Edit.of(
+                                "",
+                                Attribute.SERIES,
+                                series.put(
+                                        "dateOrder",
+                                        file.order().orElseThrow().name().toLowerCase(Locale.ROOT)))))
+                : yaml;
     }
 
     /** The day of a file in a place; empty if it has none there, or an ambiguous one. */

@@ -5,6 +5,7 @@ import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.engine.date.FileDates;
 import io.landfall.engine.inspection.ZipContent;
 import io.landfall.engine.layout.GuessedSheets;
@@ -51,10 +52,12 @@ final class FileSample {
     private final List<Row> firstRows = new ArrayList<>();
     private final List<Question> assumed = new ArrayList<>();
     private final List<DraftCompanion> companions;
-    private final Optional<LocalDate> dateOfPath;
+
     private final Map<Boolean, Optional<LocalDate>> exactDates = new HashMap<>();
     private final String series;
     private int levels;
+    private Optional<DateOrder> order = Optional.empty();
+    private Optional<LocalDate> dateOfPath;
 
     /** One table; a workbook may have several alike. */
     record Table(FoundTable found, List<ColumnProfile> columns, Excerpt rows) {}
@@ -100,11 +103,7 @@ final class FileSample {
             companions = DraftCompanion.of(
                     file.original(), container, found().dialect().charset());
         }
-        dateOfPath = Stream.of(DateSource.FILE, DateSource.FOLDER)
-                .flatMap(source -> date(source).stream())
-                .flatMap(date -> date.value().stream())
-                .map(LocalDateTime::toLocalDate)
-                .findFirst();
+        dateOfPath = findDateOfPath();
         series = FileDates.withoutPeriods(file.name());
     }
 
@@ -131,7 +130,9 @@ final class FileSample {
         for (int i = 0; isSame && i < assumed.size(); i++) {
             isSame = asker.ask(assumed.get(i)).equals(DraftAsker.likeliest(assumed.get(i)));
         }
-        return isSame ? this : new FileSample(file, charset, size, marks, asker, intoRows, Optional.empty());
+        return isSame
+                ? this
+                : new FileSample(file, charset, size, marks, asker, intoRows, Optional.empty()).inOrder(order);
     }
 
     /** The same tables with more rows, if the file has more and reads in the same way. */
@@ -347,8 +348,31 @@ final class FileSample {
         return FileDates.offered(
                 source,
                 file.name(),
+                order,
                 tables.stream().map(table -> table.found().sheet()).toList(),
                 found().titles());
+    }
+
+    /** Reads its path in the order of day and month that its folder shows. */
+    synchronized FileSample inOrder(Optional<DateOrder> usual) {
+        if (!usual.equals(order)) {
+            order = usual;
+            dateOfPath = findDateOfPath();
+            exactDates.clear();
+        }
+        return this;
+    }
+
+    Optional<DateOrder> order() {
+        return order;
+    }
+
+    private Optional<LocalDate> findDateOfPath() {
+        return Stream.of(DateSource.FILE, DateSource.FOLDER)
+                .flatMap(source -> date(source).stream())
+                .flatMap(date -> date.value().stream())
+                .map(LocalDateTime::toLocalDate)
+                .findFirst();
     }
 
     /** The date in its name, or else in those of its folders. */

@@ -163,6 +163,7 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
             samples.removeIf(FolderTables::isProse);
         }
         DraftHeaders.dropGroups(samples);
+        DraftDates.settleOrder(samples);
         return new FolderTables(TableKinds.of(samples).stream().map(Kind::new).toList(), unfit, others);
     }
 

@@ -39,6 +39,7 @@ final class TableDraft {
      */
     static ContractDraft of(List<FileSample> samples, String dataset, String title, Questions questions)
             throws IOException {
+        DraftDates.settleOrder(samples);
         DraftAsker asker = new DraftAsker(questions);
         List<FileSample> files = answered(samples, asker, questions);
         DraftHeaders.dropGroups(files);
@@ -92,9 +93,10 @@ final class TableDraft {
                 : edited(
                         new DraftSeries(yaml, plain, seen, questions, withSums).document(),
                         new DraftSigns(drafts, columns, files).edits());
+        String dated = DraftDates.withOrder(whole, files.get(0));
         return new ContractDraft(
-                whole,
-                ContractDraft.read(whole),
+                dated,
+                ContractDraft.read(dated),
                 List.of(),
                 List.of(),
                 columns.heads(seen),

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -208,7 +209,7 @@ class FileDatesTest {
                 .containsExactly("2026-04-05");
         assertThatThrownBy(() -> column(contract, "a.csv", alone, Map.of(asked.id(), Question.REFUSE)))
                 .isInstanceOf(UnreadableFileException.class);
-        assertThat(FileDates.offered(DateSource.TITLE, "a.csv", List.of(), Map.of("title.1", line))
+        assertThat(FileDates.offered(DateSource.TITLE, "a.csv", Optional.empty(), List.of(), Map.of("title.1", line))
                         .flatMap(FileDates.Offered::value))
                 .isEmpty();
         assertThat(column(contract, "a.csv", Reading.utf8("Stock in March 2026\n" + line + "\n\n" + ROWS), Map.of()))

@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.series;
 
+import io.landfall.contract.reading.Spelling.DateOrder;
 import java.util.Optional;
 
 /**
@@ -9,9 +10,15 @@ import java.util.Optional;
  * @param keyScope within what a key is unique
  * @param date where a file says what it is "as of"
  * @param dateColumn the column that takes this date, if any
+ * @param dateOrder of day and month in paths that can be read in both ways
  */
 public record SeriesRules(
-        Kind kind, boolean complete, KeyScope keyScope, DateSource date, Optional<String> dateColumn) {
+        Kind kind,
+        boolean complete,
+        KeyScope keyScope,
+        DateSource date,
+        Optional<String> dateColumn,
+        Optional<DateOrder> dateOrder) {
     /** Its name in contracts. */
     public static final String PROPERTY = "landfall.series";
 
