@@ -7,6 +7,7 @@ import io.landfall.cli.context.WrongInputException;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
+import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.table.RowWriter;
 import io.landfall.deployer.terminal.Refusal;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,6 +69,12 @@ public final class CombineCommand implements Callable<Integer> {
             description = "Take the recommended answer to each question (default without a terminal: leave them open).")
     private boolean yes;
 
+    @Option(
+            names = "--strict",
+            description =
+                    "Also exit with 3 if a row is rejected, a line is left out without proof, or a file has a warning.")
+    private boolean strict;
+
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
@@ -103,7 +109,12 @@ public final class CombineCommand implements Callable<Integer> {
         if (!result.isComplete()) {
             terminal.complain(terminal.bad(missing(result, yes)));
         }
-        return result.isComplete() ? 0 : INCOMPLETE;
+        boolean isRefused = strict && result.hasFindings();
+        if (isRefused && result.isComplete()) {
+            terminal.complain(
+                    terminal.bad("The table is written, but --strict accepts no rejected row and no warning."));
+        }
+        return result.isComplete() && !isRefused ? 0 : INCOMPLETE;
     }
 
     private Result combine(ProgressLine progress) throws IOException, InterruptedException, WrongInputException {
@@ -133,9 +144,10 @@ public final class CombineCommand implements Callable<Integer> {
                 ? Interview.Mode.RECOMMENDED
                 : context.interactive() ? Interview.Mode.ASK : Interview.Mode.LEAVE_OPEN;
         BufferedReader lines = new BufferedReader(new InputStreamReader(keyboard, SystemConsole.charset("stdout")));
-        Interview interview = new Interview(mode, stated, terminal, lines, progress);
-        Predicate<Result> review =
-                json || contract.isPresent() ? any -> true : new Review(terminal, interview)::accepts;
+        Path kept = Memory.beside(table, files.toRealPath());
+        Interview interview = new Interview(mode, stated, memory(kept), terminal, lines, progress);
+        Optional<Review> review =
+                Optional.of(new Review(terminal, interview)).filter(any -> !json && contract.isEmpty());
         Optional<Result> result = Optional.empty();
         while (result.isEmpty()) {
             try {
@@ -147,7 +159,30 @@ public final class CombineCommand implements Callable<Integer> {
                 }
             }
         }
+        if (interview.memory().hasChanged() && Files.exists(kept)) {
+            terminal.complain("Your answers are kept in " + shown(kept) + " for the next time.");
+        }
         return result.get();
+    }
+
+    /** What a person decided in earlier runs, by the file beside the result and by the contract. */
+    private Memory memory(Path kept) throws IOException, WrongInputException {
+        Memory memory = new Memory();
+        memory.load(kept);
+        if (!memory.isEmpty()) {
+            terminal.complain(
+                    "Your earlier answers are taken from " + shown(kept) + ". Without that file, you are asked again.");
+        }
+        Optional<Document> given = document();
+        if (given.isPresent()) {
+            ContractReader.read(given.get().name(), given.get().content());
+            memory.addAnswersOf(new ContractEditor(given.get().content()));
+        }
+        return memory;
+    }
+
+    private static String shown(Path file) {
+        return Terminal.plain(String.valueOf(file.getFileName()));
     }
 
     private Path target(String name) throws WrongInputException {

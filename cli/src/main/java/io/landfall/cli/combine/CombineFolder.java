@@ -37,8 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** One run: lists the folder, drafts its contracts, processes the files, settles the questions, and writes a table for each contract. */
@@ -46,9 +46,10 @@ final class CombineFolder {
     private final Path folder;
     private final String hdfs;
     private final Interview interview;
-    private final Predicate<Result> isAccepted;
+    private final Optional<Review> review;
     private final ProgressLine progress;
     private final Remarks remarks = new Remarks();
+    private final Instant start = Instant.now();
 
     /** Files that are no tables. Each contract may take them as companions or checksums. */
     private final Set<String> sideFiles = new TreeSet<>();
@@ -61,11 +62,11 @@ final class CombineFolder {
     /** A contract, and the files that it is for. */
     private record Plan(Document contract, Set<String> files) {}
 
-    CombineFolder(Path folder, String hdfs, Interview interview, Predicate<Result> isAccepted, ProgressLine progress) {
+    CombineFolder(Path folder, String hdfs, Interview interview, Optional<Review> review, ProgressLine progress) {
         this.hdfs = hdfs;
         this.folder = folder;
         this.interview = interview;
-        this.isAccepted = isAccepted;
+        this.review = review;
         this.progress = progress;
     }
 
@@ -102,6 +103,10 @@ final class CombineFolder {
         try (Scratch scratch = new Scratch();
                 DirectJob job = new DirectJob(root, scratch.folder(), progress)) {
             List<WriteTable> writers = new ArrayList<>();
+            Map<String, InputFile> inputs = new TreeMap<>();
+            names.stream()
+                    .filter(name -> !sideFiles.contains(name))
+                    .forEach(name -> inputs.put(name, new InputFile(source(files, name), Optional.empty(), "")));
             for (Plan plan : plans) {
                 DatasetContract contract = process(job, files, plan);
                 String dataset = contract.dataset();
@@ -111,6 +116,15 @@ final class CombineFolder {
                 if (interview.recommends()) {
                     newest.forEach(entry -> remarks.addUnconfirmed(
                             entry, interview.recommended(entry.file().name())));
+                }
+                String document = new String(
+                        new ContractStore(job.store()).document(dataset, contract.sha256()), StandardCharsets.UTF_8);
+                for (LedgerEntry entry : newest) {
+                    String name = entry.file().name();
+                    inputs.put(name, new InputFile(source(files, name), Optional.of(entry), document));
+                    if (interview.wasAnsweredForOthers(name)) {
+                        remarks.addAnsweredForOthers(entry);
+                    }
                 }
                 remarks.addZone(contract, job.store());
                 Path file = writers.isEmpty() ? out : WriteTable.beside(out, dataset);
@@ -125,10 +139,11 @@ final class CombineFolder {
             SplitSeries.find(tables, plans.stream().map(Plan::files).toList(), remarks);
             Result result = result(tables, contractFile);
             progress.clear();
-            if (!isAccepted.test(result)) {
+            if (review.isPresent() && !review.get().accepts(result, List.copyOf(inputs.values()))) {
                 return Optional.empty();
             }
             write(writers, result, new ContractStore(job.store()));
+            remember(tables, new ContractStore(job.store()), scratch, Memory.beside(out, folder));
             scratch.checkReplaced();
             return Optional.of(result);
         }
@@ -141,12 +156,29 @@ final class CombineFolder {
             writers.get(i).write(result);
             if (!result.savedContracts().isEmpty()) {
                 Files.write(
-                        result.savedContracts().get(i),
-                        contracts.document(
-                                table.contract().dataset(), table.contract().sha256()),
-                        StandardOpenOption.CREATE_NEW);
+                        result.savedContracts().get(i), withAnswers(table, contracts), StandardOpenOption.CREATE_NEW);
             }
         }
+    }
+
+    private byte[] withAnswers(Table table, ContractStore contracts) throws IOException {
+        return interview
+                .memory()
+                .keptIn(contracts.document(
+                        table.contract().dataset(), table.contract().sha256()));
+    }
+
+    private void remember(List<Table> tables, ContractStore contracts, Scratch scratch, Path file) throws IOException {
+        Memory memory = interview.memory();
+        if (memory.hasChanged() && memory.isEmpty()) {
+            Files.deleteIfExists(file);
+        } else if (memory.hasChanged() && !tables.isEmpty()) {
+            scratch.replace(file, part -> Files.write(part, memory.withMarks(withAnswers(tables.get(0), contracts))));
+        }
+    }
+
+    private SourceFile source(FolderAtRest files, String name) {
+        return new SourceFile(name, new LocalFile(files.path(name)), start, Map.of(), "");
     }
 
     private Result result(List<Table> tables, Optional<Path> contractFile) {
@@ -223,10 +255,8 @@ final class CombineFolder {
 
     private List<Plan> draft(FolderAtRest files, List<String> names) throws IOException, WrongInputException {
         progress.show("Looking at " + Summary.count(names.size(), "file"));
-        Instant now = Instant.now();
-        List<SourceFile> sources = names.stream()
-                .map(name -> new SourceFile(name, new LocalFile(files.path(name)), now, Map.of(), ""))
-                .toList();
+        List<SourceFile> sources =
+                names.stream().map(name -> source(files, name)).toList();
         FolderDraft draft = FolderDraft.of(String.valueOf(folder.getFileName()), sources, interview);
         if (!draft.proposals().isEmpty()) {
             StatedOptions.check(

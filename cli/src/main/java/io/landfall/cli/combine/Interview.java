@@ -1,6 +1,11 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.internal.answer.KeptAnswer;
 import io.landfall.contract.internal.disk.Windows;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.message.Message;
@@ -26,10 +31,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Puts the questions of the draft and of the files to a person, or takes the recommended answers, or leaves them open. */
+/**
+ * Puts the questions of the draft and of the files to a person, or takes the recommended answers, or leaves them open. What the
+ * {@link Memory} has is not asked again.
+ */
 final class Interview implements Questions {
 
     private final Terminal terminal;
@@ -44,12 +53,15 @@ final class Interview implements Questions {
     /** The answers to the questions of the draft, by their texts. A file may ask the same again. */
     private final Map<String, String> ofDraft = new HashMap<>();
 
-    /** What a person has answered, by the lines that were shown. It is not asked again after a {@link #restart}. */
-    private final Map<List<String>, Choice> answered = new HashMap<>();
+    /** The answers of earlier runs, which no one has seen in this one. */
+    private final Memory earlier;
 
-    private Stated stated;
-    private Optional<Stated> beforeRestart = Optional.empty();
-    private boolean hasRestarted;
+    /** The names of the files that got such an answer, and that it was not given for. */
+    private final Set<String> extended = new HashSet<>();
+
+    private Memory memory;
+    private Stated options;
+    private Optional<Runnable> undo = Optional.empty();
     private Mode mode;
 
     enum Mode {
@@ -61,9 +73,17 @@ final class Interview implements Questions {
     /** A question, with its answer unless it is open. */
     record Decision(String question, Optional<String> answer) {}
 
-    Interview(Mode mode, Stated stated, Terminal terminal, BufferedReader keyboard, ProgressLine progress) {
+    Interview(
+            Mode mode,
+            Stated options,
+            Memory memory,
+            Terminal terminal,
+            BufferedReader keyboard,
+            ProgressLine progress) {
         this.mode = mode;
-        this.stated = stated;
+        this.options = options;
+        this.memory = memory;
+        this.earlier = memory.copy();
         this.terminal = terminal;
         this.keyboard = keyboard;
         this.progress = progress;
@@ -71,33 +91,67 @@ final class Interview implements Questions {
 
     @Override
     public Stated stated() {
-        return stated;
+        return memory.stated(options);
+    }
+
+    @Override
+    public List<Mark> marks() {
+        return memory.marks();
+    }
+
+    Memory memory() {
+        return memory;
+    }
+
+    /** Whether a file got the answer of an earlier run that was given for other files. */
+    boolean wasAnsweredForOthers(String file) {
+        return extended.contains(file);
     }
 
     boolean asks() {
         return mode == Mode.ASK;
     }
 
-    /** Begins again with what a person has changed. */
-    void restart(Stated changed) {
-        beforeRestart = Optional.of(stated);
-        hasRestarted = true;
-        stated = changed;
+    /** Begins again with what a person has said, in place of the same options. */
+    void restart(Stated said) {
+        Stated before = options;
+        restart(any -> any.state(said));
+        options = new Stated(
+                before.series().filter(any -> said.series().isEmpty()),
+                before.key().filter(any -> said.key().isEmpty()),
+                before.sums().filter(any -> said.sums().isEmpty()));
+    }
+
+    /** Begins again after a change of what is remembered. */
+    void restart(Consumer<Memory> change) {
+        Memory before = memory.copy();
+        Stated optionsBefore = options;
+        undo = Optional.of(() -> {
+            memory = before;
+            options = optionsBefore;
+        });
+        change.accept(memory);
+        clear();
+    }
+
+    private void clear() {
         decisions.clear();
         unseen.clear();
         recommended.clear();
         ofDraft.clear();
+        extended.clear();
     }
 
     /** Begins again without the last change, which gave no valid contract. False if there was none. */
     boolean takeBack(String problem) {
-        if (beforeRestart.isEmpty()) {
+        if (undo.isEmpty()) {
             return false;
         }
         progress.clear();
         terminal.complain(terminal.bad("That change is not possible: " + Terminal.plain(problem)));
-        restart(beforeRestart.get());
-        beforeRestart = Optional.empty();
+        undo.get().run();
+        undo = Optional.empty();
+        clear();
         return true;
     }
 
@@ -127,7 +181,7 @@ final class Interview implements Questions {
         for (Choice choice : question.choices()) {
             lines.add("  " + lines.size() + ") " + Terminal.plain(choice.label().english()));
         }
-        Optional<Choice> chosen = decide(lines, question);
+        Optional<Choice> chosen = decide(lines, new Subject(question, List.of()));
         chosen.ifPresent(choice -> ofDraft.put(text, choice.value()));
         // Any other that is left open stays in the contract, and the files that it matters for ask it again.
         if (chosen.isPresent() || DraftQuestions.isOnlyOfDrafts(question)) {
@@ -143,7 +197,7 @@ final class Interview implements Questions {
             List<OpenQuestion> open = open(job, dataset);
             Optional<OpenQuestion> next =
                     open.stream().filter(each -> !put.contains(subject(each))).findFirst();
-            if (next.isEmpty() || mode == Mode.LEAVE_OPEN) {
+            if (next.isEmpty() || (mode == Mode.LEAVE_OPEN && memory.isEmpty())) {
                 open.forEach(each -> decisions.add(new Decision(each.text(), Optional.empty())));
                 return;
             }
@@ -169,11 +223,22 @@ final class Interview implements Questions {
                 .filter(choice ->
                         choice.value().equals(ofDraft.get(open.question().text().english())))
                 .findFirst();
-        Optional<Choice> chosen = known.or(() -> decide(open.withoutCommand(terminal, "files"), open.question()));
+        Map<String, String> hashes = hashes(job, open);
+        Subject subject = new Subject(open.question(), List.copyOf(hashes.values()));
+        Optional<KeptAnswer> kept = subject.answerIn(memory);
+        Optional<Choice> chosen = known.or(() -> decide(open.withoutCommand(terminal, "files"), subject));
+        hashes.forEach((name, hash) -> {
+            if (kept.filter(earlier::has)
+                    .filter(answer ->
+                            !answer.files().isEmpty() && !answer.files().contains(Subject.shortened(hash)))
+                    .isPresent()) {
+                extended.add(name);
+            }
+        });
         if (chosen.isPresent()) {
             Choice choice = chosen.get();
             Optional<Message> refusal = DirectAnswers.answer(job, open.dataset(), open.question(), choice);
-            if (refusal.isEmpty() && recommends()) {
+            if (refusal.isEmpty() && recommends() && kept.isEmpty()) {
                 open.files()
                         .forEach(file -> recommended
                                 .computeIfAbsent(file.name(), any -> new ArrayList<>())
@@ -183,7 +248,7 @@ final class Interview implements Questions {
                 progress.clear();
                 terminal.complain(terminal.bad(Terminal.plain(refusal.get().english())));
             } else if (known.isEmpty()) {
-                if (mode == Mode.RECOMMENDED && open.question().kind() == Question.Kind.UNUSUAL) {
+                if (recommends() && kept.isEmpty() && open.question().kind() == Question.Kind.UNUSUAL) {
                     open.files().forEach(file -> unseen.put(file.name(), open.text()));
                 }
                 decisions.add(
@@ -192,9 +257,29 @@ final class Interview implements Questions {
         }
     }
 
-    private Optional<Choice> decide(List<String> lines, Question question) {
-        if (hasRestarted && answered.containsKey(lines) && question.choices().contains(answered.get(lines))) {
-            return Optional.ofNullable(answered.get(lines));
+    /** The hashes of the files that ask, by their names, and of the files that they are compared with. */
+    private static Map<String, String> hashes(DirectJob job, OpenQuestion open) throws IOException {
+        Map<String, String> hashes = new HashMap<>();
+        Ledger ledger = new Ledger(job.store());
+        for (FileRef file : open.files()) {
+            ledger.newest(open.dataset(), file.fileId()).ifPresent(entry -> hashes.put(file.name(), entry.sha256()));
+        }
+        Optional<String> doubted = Doubt.versionOf(open.id());
+        if (doubted.isPresent()) {
+            DatasetState state = History.read(job.store(), open.dataset()).state();
+            state.version(doubted.get()).flatMap(version -> version.decision().doubt()).stream()
+                    .flatMap(doubt -> doubt.others().stream())
+                    .flatMap(id -> state.version(id).stream())
+                    .forEach(other -> hashes.put(other.name(), other.stored().sha256()));
+        }
+        return hashes;
+    }
+
+    private Optional<Choice> decide(List<String> lines, Subject subject) {
+        Question question = subject.question();
+        Optional<KeptAnswer> kept = subject.answerIn(memory);
+        if (kept.isPresent()) {
+            return subject.choice(kept.get());
         }
         if (mode != Mode.ASK) {
             return question.recommended().filter(any -> mode == Mode.RECOMMENDED);
@@ -211,7 +296,7 @@ final class Interview implements Questions {
             Optional<Choice> chosen =
                     typed.get().isEmpty() ? question.recommended() : meant(typed.get(), question.choices());
             if (chosen.isPresent()) {
-                answered.put(lines, chosen.get());
+                memory.add(subject.answered(chosen.get()));
                 terminal.complain("");
                 return chosen;
             }

@@ -4,6 +4,7 @@ import io.landfall.cli.statement.UnprovenAnswers;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Place;
@@ -12,6 +13,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Statement;
 import io.landfall.engine.draft.FolderDraft;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.DatasetChecks;
@@ -84,6 +86,29 @@ final class Remarks {
             unproven.add(name, entry.statement().get(), questions);
             checks.put(name, UnprovenAnswers.checks(checked, entry.statement()));
         }
+    }
+
+    /** Warns of lines that no one has seen: an answer for other files has left them out. */
+    void addAnsweredForOthers(LedgerEntry entry) {
+        String name = entry.file().name();
+        entry.statement()
+                .filter(any -> checks.containsKey(name))
+                .ifPresent(statement -> statement
+                        .item(Statement.Kind.ANSWERED)
+                        .ifPresent(lines -> warnings.merge(
+                                name,
+                                "your answer for earlier files left out "
+                                        + new ShownStatement(statement)
+                                                .figures(lines)
+                                                .english(),
+                                (own, more) -> own + "; " + more)));
+    }
+
+    /** Whether anything is amber, or left out without proof. */
+    boolean hasFindings() {
+        return !warnings.isEmpty()
+                || !unproven.warnings().isEmpty()
+                || checks.values().stream().anyMatch(list -> !list.failures().isEmpty());
     }
 
     /** Adds the notice on offsets that disagree with the zone of a dataset, under the name of its contract. */

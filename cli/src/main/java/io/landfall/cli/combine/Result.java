@@ -9,6 +9,10 @@ record Result(List<Table> tables, List<Interview.Decision> decisions, Remarks re
         return decisions.stream().anyMatch(decision -> decision.answer().isEmpty());
     }
 
+    boolean hasFindings() {
+        return remarks.hasFindings() || tables.stream().anyMatch(table -> table.rejected() > 0);
+    }
+
     boolean isComplete() {
         return !hasOpenQuestions() && remarks.missingFiles() == 0;
     }

@@ -3,43 +3,64 @@ package io.landfall.cli.combine;
 import io.landfall.cli.context.StatedOptions;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesWords;
 import io.landfall.deployer.terminal.Terminal;
 import io.landfall.engine.draft.Stated;
 import io.landfall.engine.draft.Stated.Relation;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Shows a person what was understood before anything is written, and takes changes of the series, the key and the sums. */
+/** Shows a person what was understood before anything is written, and takes corrections. */
 final class Review {
+    private static final List<String> WORDS = List.of(
+            "sum      choose the columns that are added up",
+            "lines    see the lines that were left out, and keep them",
+            "header   say which line is the header",
+            "sheets   choose the sheets of workbooks",
+            "series   say how the files relate",
+            "key      choose the columns that identify a row",
+            "again    forget your answers, and ask again");
+
+    private final Menu menu;
     private final Terminal terminal;
     private final Interview interview;
 
     Review(Terminal terminal, Interview interview) {
         this.terminal = terminal;
         this.interview = interview;
+        this.menu = new Menu(terminal, interview);
     }
 
     /** False if the person has changed something: the interview then begins again with it. */
-    boolean accepts(Result result) {
-        if (!interview.asks() || result.tables().isEmpty()) {
+    boolean accepts(Result result, List<InputFile> files) throws IOException {
+        if (!interview.asks() || files.isEmpty()) {
             return true;
         }
         result.tables().forEach(table -> show(table, result.remarks()));
-        String prompt = "Press Enter to write "
-                + Terminal.plain(String.valueOf(result.tables().get(0).file().getFileName()))
-                + ", or type what to change (series, key or sum): ";
+        if (result.tables().isEmpty()) {
+            result.remarks()
+                    .refused
+                    .forEach((file, why) -> terminal.complain(terminal.bad(Terminal.plain(file + ": " + why))));
+        }
+        terminal.complain("If something is wrong, type a word:");
+        WORDS.stream()
+                .filter(line -> !line.startsWith("again") || !interview.memory().isEmpty())
+                .forEach(line -> terminal.complain("  " + line));
+        String prompt = result.tables().stream()
+                        .findFirst()
+                        .map(table -> "Press Enter to write "
+                                + Terminal.plain(String.valueOf(table.file().getFileName())))
+                        .orElse("Press Enter to stop")
+                + ", or type a word: ";
         while (true) {
             String typed = interview.prompt(prompt).orElse("").toLowerCase(Locale.ROOT);
-            Optional<Stated> changed = changed(typed, result);
-            if (typed.isEmpty() || changed.isPresent()) {
+            if (typed.isEmpty() || changes(typed, result, files)) {
                 terminal.complain("");
-                changed.ifPresent(interview::restart);
-                return changed.isEmpty();
+                return typed.isEmpty();
             }
         }
     }
@@ -53,27 +74,48 @@ final class Review {
         terminal.complain("");
     }
 
-    private Optional<Stated> changed(String what, Result result) {
-        Stated now = interview.stated();
+    /** Restarts the interview if the person changes something. */
+    private boolean changes(String word, Result result, List<InputFile> files) throws IOException {
         List<Column> columns = result.tables().stream()
                 .flatMap(table -> table.contract().columns().stream())
                 .toList();
-        return switch (what) {
-            case "series" -> series().map(series -> new Stated(Optional.of(series), now.key(), now.sums()));
-            case "key" ->
-                columns("Which columns identify a row?", columns)
-                        .map(key -> new Stated(now.series(), Optional.of(key), now.sums()));
+        return switch (word) {
+            case "series" -> states(series(), Optional.empty(), Optional.empty());
+            case "key" -> states(Optional.empty(), columns("Which columns identify a row?", columns), Optional.empty());
             case "sum", "sums" ->
-                columns("Which columns are added up?", OverviewColumns.numbers(columns))
-                        .map(sums -> new Stated(now.series(), now.key(), Optional.of(sums)));
-            default -> Optional.empty();
+                states(
+                        Optional.empty(),
+                        Optional.empty(),
+                        columns("Which columns are added up?", OverviewColumns.numbers(columns)));
+            case "lines", "line" -> marks(MarkFiles::lines, files);
+            case "header" -> marks(MarkFiles::header, files);
+            case "sheets", "sheet" -> marks(MarkFiles::sheets, files);
+            case "again" -> {
+                interview.restart(Memory::forget);
+                yield true;
+            }
+            default -> false;
         };
+    }
+
+    private boolean states(Optional<Relation> series, Optional<List<String>> key, Optional<List<String>> sums) {
+        Stated said = new Stated(series, key, sums);
+        if (!said.equals(Stated.NOTHING)) {
+            interview.restart(said);
+        }
+        return !said.equals(Stated.NOTHING);
+    }
+
+    private boolean marks(MarkFiles.Step step, List<InputFile> files) throws IOException {
+        Optional<List<Mark>> marks = new MarkFiles(menu, files, interview.marks()).take(step);
+        marks.ifPresent(all -> interview.restart(memory -> memory.mark(all)));
+        return marks.isPresent();
     }
 
     private Optional<Relation> series() {
         List<Relation> all = List.of(Relation.values());
-        list("What does each file have?", all.stream().map(Review::label).toList());
-        return numbers("One number", 1, all.size(), 1).map(chosen -> all.get(chosen.get(0) - 1));
+        menu.list("What does each file have?", all.stream().map(Review::label).toList());
+        return menu.numbers("One number", 1, all.size(), 1).map(chosen -> all.get(chosen.get(0) - 1));
     }
 
     private static String label(Relation relation) {
@@ -85,37 +127,12 @@ final class Review {
 
     private Optional<List<String>> columns(String question, List<Column> columns) {
         List<String> titles = columns.stream().map(Column::title).distinct().toList();
-        list(question, titles);
+        menu.list(question, titles);
         terminal.complain("  0) " + StatedOptions.NONE);
-        return numbers("One or more numbers", 0, titles.size(), Integer.MAX_VALUE)
+        return menu.numbers("One or more numbers", 0, titles.size(), Integer.MAX_VALUE)
                 .map(chosen -> chosen.stream()
                         .filter(number -> number > 0)
                         .map(number -> titles.get(number - 1))
                         .toList());
-    }
-
-    private void list(String question, List<String> answers) {
-        terminal.complain(terminal.busy(question));
-        IntStream.range(0, answers.size())
-                .forEach(i -> terminal.complain("  " + (i + 1) + ") " + Terminal.plain(answers.get(i))));
-    }
-
-    /** Asks until it gets numbers within a range; empty after Enter. */
-    private Optional<List<Integer>> numbers(String wanted, int first, int last, int maxCount) {
-        while (true) {
-            String typed = interview
-                    .prompt(wanted + ", " + first + " to " + last + " [Enter: no change]: ")
-                    .orElse("");
-            if (typed.isEmpty()) {
-                return Optional.empty();
-            }
-            List<Integer> numbers = Stream.of(typed.split("[ ,]+", -1))
-                    .map(word -> word.matches("\\d{1,5}") ? Integer.parseInt(word) : -1)
-                    .distinct()
-                    .toList();
-            if (numbers.size() <= maxCount && numbers.stream().allMatch(each -> each >= first && each <= last)) {
-                return Optional.of(numbers);
-            }
-        }
     }
 }

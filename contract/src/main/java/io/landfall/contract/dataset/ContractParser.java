@@ -1,6 +1,7 @@
 package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import io.landfall.contract.internal.answer.KeptAnswer;
 import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.formula.Rule;
@@ -37,7 +38,8 @@ final class ContractParser {
                             ReadingRulesParser.INBOX_NAMES,
                             ReadingRules.TITLE_UNIT,
                             ReadingRules.ODD_VALUES,
-                            Mark.PROPERTY),
+                            Mark.PROPERTY,
+                            KeptAnswer.PROPERTY),
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());

@@ -1,5 +1,9 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.edit.Edits;
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.UnreadableFileException;
@@ -24,7 +28,7 @@ public record FolderDraft(List<Proposal> proposals, List<Unfit> unfit) {
 
     /** Drafts from files whose names are their paths below the folder. A file that can't be read stops nothing. */
     public static FolderDraft of(String folderName, List<SourceFile> files, Questions questions) throws IOException {
-        FolderTables tables = FolderTables.read(files);
+        FolderTables tables = FolderTables.read(files, questions.marks());
         List<Proposal> proposals = new ArrayList<>();
         List<Unfit> unfit = new ArrayList<>(tables.unfit());
         Set<String> taken = new HashSet<>();
@@ -33,11 +37,18 @@ public record FolderDraft(List<Proposal> proposals, List<Unfit> unfit) {
             String dataset = CleanNames.freeDataset(title, taken::contains);
             taken.add(dataset);
             try {
-                proposals.add(new Proposal(kind.draft(dataset, title, questions), kind.files()));
+                proposals.add(
+                        new Proposal(marked(kind.draft(dataset, title, questions), questions.marks()), kind.files()));
             } catch (UnreadableFileException e) {
                 kind.files().forEach(file -> unfit.add(new Unfit(file.name(), e.coded())));
             }
         }
         return new FolderDraft(proposals, unfit);
+    }
+
+    private static ContractDraft marked(ContractDraft draft, List<Mark> marks) {
+        return marks.isEmpty()
+                ? draft
+                : draft.edited(editor -> Edits.apply(List.of(Edit.of("", Attribute.MARKS, marks)), editor));
     }
 }

@@ -1,7 +1,9 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,6 +26,11 @@ public interface Questions {
     /** What a person decided about normalised headers: those with equal values are one column, and those with different values are not. */
     default Map<String, String> matches() {
         return Map.of();
+    }
+
+    /** What a person has marked for all files of a folder. */
+    default List<Mark> marks() {
+        return List.of();
     }
 
     default Stated stated() {

@@ -100,6 +100,11 @@ public final class DraftQuestions {
         return Message.of("draft.series.answer").with("answer", answer).with("result", result);
     }
 
+    /** The answer alone, which more files do not change. */
+    public static Message withoutResult(Message label) {
+        return label.values().get("answer") instanceof Message answer ? answer : label;
+    }
+
     /** Whether a cross table keeps a column for each period. */
     public static Question crossTable(Message periods) {
         Message text = Message.of("sheet.cross").with("names", periods);
