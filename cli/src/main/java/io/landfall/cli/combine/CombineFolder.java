@@ -133,7 +133,7 @@ final class CombineFolder {
                 Set<String> others = new HashSet<>();
                 plans.forEach(other -> others.addAll(other.files()));
                 others.removeAll(plan.files());
-                writers.add(new WriteTable(job, scratch, contract, history, file, others));
+                writers.add(new WriteTable(job, scratch, contract, history, file, others, remarks));
             }
             List<Table> tables = writers.stream().map(WriteTable::table).toList();
             SplitSeries.find(tables, plans.stream().map(Plan::files).toList(), remarks);

@@ -83,6 +83,8 @@ final class ResultJson {
                         .put("column", table.contract().titleOf(column))
                         .put("amount", held.amount().toPlainString())
                         .put("unreadableRows", Math.max(0, table.rejected() - held.rows())));
+        json.set("statement", table.statement().json());
+        table.rejections().forEach(json.putArray("rejectedReasons")::add);
         ArrayNode columns = json.putArray("columns");
         for (JoinedColumn column : table.columns()) {
             ObjectNode entry =

@@ -1,6 +1,8 @@
 package io.landfall.cli.combine;
 
+import io.landfall.cli.statement.StatementText;
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.check.JoinedStatement;
 import io.landfall.contract.internal.table.RowWriter;
 import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.contract.internal.total.TotalRules;
@@ -42,7 +44,11 @@ final class Summary {
     }
 
     void print(Result result, boolean withAnswers) {
-        result.tables().forEach(table -> printTotals(table, result.remarks()));
+        for (Table table : result.tables()) {
+            printTotals(table, result.remarks());
+            printStatement(table.statement());
+            section(terminal.busy("Rejected"), table.rejections(), MAX_REMARKS);
+        }
         section(
                 terminal.busy("Left out without proof"),
                 result.remarks().unproven.warnings(),
@@ -81,11 +87,10 @@ final class Summary {
         result.savedContracts().forEach(file -> terminal.say("Wrote the contract to " + shown(file)));
     }
 
-    /** A line for each check that applies to a file. The faults of failed checks are among the warnings. */
+    /** A line for each check that failed or did not run; the statement takes the place of the others. The faults are among the warnings. */
     static List<String> checked(Map<String, CheckList> checks) {
         Map<Check.Kind, Map<Check.State, List<String>>> files = new TreeMap<>();
-        checks.forEach((file, list) -> list.checks().stream()
-                .filter(check -> check.state() != Check.State.NOT_APPLICABLE)
+        checks.forEach((file, list) -> list.open()
                 .forEach(check -> files.computeIfAbsent(check.kind(), any -> new TreeMap<>())
                         .computeIfAbsent(check.state(), any -> new ArrayList<>())
                         .add(file)));
@@ -99,7 +104,7 @@ final class Summary {
 
     private static String result(Check.State state, List<String> files) {
         return CheckList.called(state).english() + " for "
-                + (state != Check.State.HOLDS && files.size() == 1 ? files.get(0) : count(files.size(), "file"));
+                + (files.size() == 1 ? files.get(0) : count(files.size(), "file"));
     }
 
     private static String sheets(Table table) {
@@ -129,6 +134,17 @@ final class Summary {
         if (rules.form().isEmpty() || !missing.isEmpty()) {
             terminal.say("");
         }
+    }
+
+    private void printStatement(JoinedStatement statement) {
+        terminal.say(terminal.strong("Statement"));
+        StatementText.lines(statement.shown()).stream().skip(1).forEach(line -> terminal.say(Terminal.plain(line)));
+        if (!statement.reconciles()) {
+            terminal.say(
+                    "  " + terminal.bad(Terminal.plain(statement.difference().english())));
+        }
+        statement.notes().forEach(note -> terminal.say("  " + Terminal.plain(note.english())));
+        terminal.say("");
     }
 
     /** A cell of {@link PeriodTotals} on one line. */

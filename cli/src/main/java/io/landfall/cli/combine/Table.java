@@ -1,9 +1,11 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.check.JoinedStatement;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.engine.check.UnstoredRows.Held;
 import io.landfall.engine.history.rows.Figure;
+import io.landfall.engine.storage.JoinRejects;
 import io.landfall.engine.storage.JoinedColumn;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
  * @param held what the rejected rows hold of each plain sum, the main one first
  * @param rejectedFile exists only if rows are rejected
  * @param otherFiles those of the folder's other tables
+ * @param reasons of the rejected rows
  */
 record Table(
         DatasetContract contract,
@@ -32,7 +35,21 @@ record Table(
         long rejected,
         Map<String, Held> held,
         Path rejectedFile,
-        Set<String> otherFiles) {
+        Set<String> otherFiles,
+        LeftOut leftOut,
+        List<JoinRejects.Reason> reasons) {
+    JoinedStatement statement() {
+        return leftOut.statement();
+    }
+
+    /** Why rows are rejected, each with an example. They have external text. */
+    List<String> rejections() {
+        return reasons.stream()
+                .map(reason -> Summary.count(reason.rows(), "row") + (reason.rows() == 1 ? ": " : ", such as ")
+                        + reason.file() + ", line " + reason.line() + ": " + reason.text())
+                .toList();
+    }
+
     long rows() {
         return months.values().stream().mapToLong(Long::longValue).sum();
     }

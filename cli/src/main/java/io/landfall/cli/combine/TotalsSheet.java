@@ -1,12 +1,15 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.internal.check.CheckList;
+import io.landfall.contract.internal.check.JoinedStatement;
+import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.internal.table.RowsWorkbook.Line;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.reading.Check;
+import io.landfall.contract.reading.Statement;
 import io.landfall.engine.history.rows.MonthTotals;
 import io.landfall.engine.storage.CountingFile;
 import java.math.BigDecimal;
@@ -20,7 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The last sheet of a workbook: what was understood, the totals by period, what is missing, and each file. */
+/** The last sheet of a workbook: what was understood, the totals by period, what is missing, the statement, and each file. */
 final class TotalsSheet {
     private final Table table;
     private final Remarks remarks;
@@ -53,6 +56,8 @@ final class TotalsSheet {
         if (result.hasOpenQuestions()) {
             add(Line.Style.WARNING, "The result is not final, since a question is open.");
         }
+        add(table.statement());
+        table.rejections().forEach(reason -> add(Line.Style.WARNING, "Rejected: " + reason));
         add(Line.Style.PLAIN, "");
         List<Object> header = new ArrayList<>(List.of("File", "Rows"));
         sums.forEach(measure -> header.add(table.contract().titleOf(measure.column())));
@@ -70,6 +75,34 @@ final class TotalsSheet {
         for (int i = 1; i < grid.height(); i++) {
             lines.add(new Line(i == grid.height() - 1 ? Line.Style.BOLD : Line.Style.PLAIN, grid.line(i)));
         }
+    }
+
+    private void add(JoinedStatement statement) {
+        ShownStatement shown = statement.shown();
+        List<Object> header = new ArrayList<>(List.of("Statement", "Lines"));
+        header.addAll(shown.statement().columns());
+        add(Line.Style.PLAIN, "");
+        lines.add(new Line(Line.Style.HEADER, header));
+        shown.balance().forEach(line -> add(line, shown));
+        shown.others().forEach(line -> add(line, shown));
+        statement.difference().ifAny().ifPresent(text -> add(Line.Style.WARNING, text.english()));
+        statement.notes().forEach(note -> add(Line.Style.PLAIN, note.english()));
+        if (LeftOutSheet.isNeeded(statement)) {
+            add(Line.Style.PLAIN, "The sheet \"" + LeftOutSheet.TITLE + "\" lists what does not count.");
+        }
+    }
+
+    /** Lines that are deducted are negative, so that each column adds up. */
+    private void add(ShownStatement.Line line, ShownStatement shown) {
+        long count =
+                line.item().map(Statement.Item::lines).orElse(shown.statement().linesInFile());
+        List<Object> cells = new ArrayList<>(
+                List.of(line.label().english(), BigDecimal.valueOf(line.isDeducted() ? -count : count)));
+        cells.addAll(line.amounts());
+        boolean isLost = line.is(Statement.Kind.UNPROVEN) || line.is(Statement.Kind.REJECTED);
+        lines.add(new Line(
+                isLost ? Line.Style.WARNING : line.is(Statement.Kind.COUNTED) ? Line.Style.BOLD : Line.Style.PLAIN,
+                cells));
     }
 
     /** Adds a file with the totals of its rows that count. */
@@ -124,7 +157,7 @@ final class TotalsSheet {
         return total.value().orElse(BigDecimal.ZERO);
     }
 
-    /** Ends the list with the files that don't count here, and adds what was checked. */
+    /** Ends the list with the files that don't count here, and adds the checks that did not pass. */
     List<Line> finish() {
         addUncounted(remarks.waiting, "Missing: a question is open", Line.Style.WARNING);
         addUncounted(remarks.refused, "Missing: can't be read", Line.Style.WARNING);
@@ -135,9 +168,12 @@ final class TotalsSheet {
                     .forEach(other -> addUncounted(
                             name, "In another table", "see " + other.file().getFileName(), Line.Style.WARNING));
         }
-        add(Line.Style.PLAIN, "");
-        add(Line.Style.BOLD, "Checks");
-        Summary.checked(table.own(remarks.checks)).forEach(check -> add(Line.Style.PLAIN, check));
+        List<String> checks = Summary.checked(table.own(remarks.checks));
+        if (!checks.isEmpty()) {
+            add(Line.Style.PLAIN, "");
+            add(Line.Style.BOLD, "Checks");
+            checks.forEach(check -> add(Line.Style.PLAIN, check));
+        }
         return lines;
     }
 

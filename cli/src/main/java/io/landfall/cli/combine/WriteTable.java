@@ -52,7 +52,8 @@ final class WriteTable {
             DatasetContract contract,
             History history,
             Path file,
-            Set<String> otherFiles)
+            Set<String> otherFiles,
+            Remarks remarks)
             throws IOException {
         this.job = job;
         this.scratch = scratch;
@@ -64,6 +65,7 @@ final class WriteTable {
             totals.add(each.version(), each.entry(), each.ended(), each.summary());
         }
         List<Figure> figures = Figure.of(TotalRules.of(contract), totals.totals());
+        long rows = totals.rows().values().stream().mapToLong(Long::longValue).sum();
         this.table = new Table(
                 contract,
                 file,
@@ -82,7 +84,9 @@ final class WriteTable {
                         .sum(),
                 held(figures),
                 beside(file, "rejected"),
-                otherFiles);
+                otherFiles,
+                new TableStatement(job.store(), contract, counting).join(history, rows, figures, remarks, otherFiles),
+                new JoinRejects(job.store(), contract, counting).reasons());
     }
 
     /** Nothing is added across units, the lines of a form, or the dates of snapshots. */
@@ -153,6 +157,9 @@ final class WriteTable {
         try (RowsWorkbook workbook = new RowsWorkbook(out, "en", true)) {
             long count = rows.copy(workbook.table(totals.isPresent() ? "Rows" : "Rejected", headings));
             if (totals.isPresent()) {
+                if (LeftOutSheet.isNeeded(table.statement())) {
+                    LeftOutSheet.write(table.leftOut(), workbook);
+                }
                 workbook.sheet("Totals", lastSheet(new TotalsSheet(table, totals.get(), workbook.notes())));
             }
             return count;

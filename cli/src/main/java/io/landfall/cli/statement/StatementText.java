@@ -20,7 +20,12 @@ public final class StatementText {
 
     /** The lines to print; the first one is empty. */
     public static List<String> lines(Statement statement) {
-        ShownStatement shown = new ShownStatement(statement);
+        return lines(new ShownStatement(statement));
+    }
+
+    /** The same for any statement. */
+    public static List<String> lines(ShownStatement shown) {
+        Statement statement = shown.statement();
         int columns = Math.min(MAX_COLUMNS, statement.columns().size());
         List<List<String>> grid = new ArrayList<>();
         if (columns > 0) {

@@ -58,9 +58,11 @@ class CombineChecksTest {
         assertThat(result.get("warnings")).singleElement().asString().contains("march.csv", "20.25 of 'amount'");
         assertThat(combine("in", "--out", "all.csv", "--contract", "sales.odcs.yaml"))
                 .contains(
-                        "  no row is a sum of others: passed for 2 files\n",
-                        "  no figures are left out: passed for 2 files\n",
+                        "  1 row: march.csv, line 3: 'day': '2026-03-32' is not a date",
                         "file's total: failed for march.csv\n")
+                .containsPattern(
+                        "In the files +247.50 +6 lines\n +sums, proven +-78.75 +1 line\n +rejected +-20.25 +1 line\n")
+                .doesNotContain("passed for")
                 .containsOnlyOnce("20.25 of 'amount'");
     }
 
@@ -114,7 +116,8 @@ class CombineChecksTest {
                 .asString()
                 .contains("2026-03.csv, 2026-04.csv: ", "2 lines with 1,200.00", "line 7 (Target | 600.00)");
         assertThat(combine("in", "--out", "all.csv", "--yes"))
-                .containsOnlyOnce("1,200.00")
+                .containsOnlyOnce("2 lines with 1,200.00")
+                .containsPattern("left out, not proven +-1,200.00 +2 lines")
                 .contains("no figures are left out: failed for 2 files");
     }
 

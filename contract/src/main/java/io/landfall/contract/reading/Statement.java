@@ -31,15 +31,17 @@ public record Statement(List<String> columns, List<Item> items) {
 
     /** Joins the items of each kind. */
     public Statement {
-        columns = columns.stream()
-                .limit(MAX_COLUMNS)
-                .map(title -> UntrustedText.line(title, MAX_CELL_LENGTH))
-                .toList();
+        columns = columns.stream().limit(MAX_COLUMNS).map(Statement::title).toList();
         Map<Kind, Item> byKind = new EnumMap<>(Kind.class);
         items.stream()
                 .filter(item -> item.lines() > 0 || item.hasAmount())
                 .forEach(item -> byKind.merge(item.kind(), item, Item::plus));
         items = List.copyOf(byKind.values());
+    }
+
+    /** The title of a column as a statement has it. */
+    public static String title(String title) {
+        return UntrustedText.line(title, MAX_CELL_LENGTH);
     }
 
     /** What became of some lines. What is lost stands first. */
@@ -54,6 +56,8 @@ public record Statement(List<String> columns, List<Item> items) {
         MARKED,
         /** Sums, means, shares, taxes and balances that follow from the rows, and lines that the file's own total leaves out. */
         PROVEN,
+        /** Stored rows that do not count, since other files have them. Only the statement of a folder or a period has them. */
+        REPLACED,
         /** Rows that broke a rule. */
         REJECTED,
         /** Rows that a person, a step or the SQL of the contract dropped, and what corrections, steps and SQL changed. */

@@ -12,8 +12,10 @@ import io.landfall.engine.history.rows.RowShape;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
@@ -52,6 +54,44 @@ public record JoinRejects(Hdfs hdfs, DatasetContract contract, List<CountingFile
         long count = copy(parquet);
         parquet.finish();
         return count;
+    }
+
+    /**
+     * The rows that broke one rule first.
+     *
+     * @param file of the first of them; external text
+     * @param text all that is wrong with that one; it has external text
+     */
+    public record Reason(long rows, String file, long line, String text) {}
+
+    /** The most frequent first. Only files with a new reason are read. */
+    public List<Reason> reasons() throws IOException {
+        List<LedgerEntry> entries = files.stream().map(CountingFile::entry).toList();
+        Map<String, Long> counts = new TreeMap<>();
+        entries.forEach(entry -> entry.rejectsByRule().forEach((key, rows) -> counts.merge(key, rows, Long::sum)));
+        if (counts.isEmpty()) {
+            return List.of();
+        }
+        OrderedRows rows =
+                new OrderedRows(hdfs, new RowShape(new Rules(contract)), entries, Part.Kind.QUARANTINE, MEMORY);
+        Map<String, PrimitiveType> types = JoinedColumn.types(
+                List.of(COLUMNS.get(1), text("column", "Column"), text("rule", "Rule"), text("reason", "Reason")));
+        Map<String, Reason> first = new TreeMap<>();
+        for (int file = 0; file < files.size(); file++) {
+            String name = files.get(file).version().name();
+            if (!first.keySet().containsAll(entries.get(file).rejectsByRule().keySet())) {
+                rows.read(file, RowSet.ALL, types, (number, values) -> {
+                    String key = values[1] + ":" + values[2];
+                    long line = Objects.requireNonNull((Long) values[0]);
+                    first.computeIfAbsent(
+                            key,
+                            any -> new Reason(counts.getOrDefault(key, 0L), name, line, String.valueOf(values[3])));
+                });
+            }
+        }
+        return first.values().stream()
+                .sorted(Comparator.comparingLong(Reason::rows).reversed())
+                .toList();
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -42,6 +43,40 @@ public final class LeftOutLines {
             }
         }
         return new ListedLines(parts, Math.max(0, item.lines() - listed));
+    }
+
+    /** Takes a line with all its cells, and returns whether more are wanted. The sheet is empty for a text. */
+    public interface Taker {
+        boolean take(Statement.Kind kind, String sheet, Row line);
+    }
+
+    /** Passes on the lines of some items, in the order of the file. */
+    public static void each(
+            Original original,
+            DatasetContract contract,
+            Map<String, String> answers,
+            List<Statement.Item> items,
+            Taker taker)
+            throws IOException {
+        long[] left = {items.stream().mapToLong(Statement.Item::lines).sum()};
+        try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
+            for (Page page : Page.of(container, answers)) {
+                Map<Statement.Kind, Predicate<Row>> kinds = new EnumMap<>(Statement.Kind.class);
+                items.stream()
+                        .filter(item -> item.places().stream().anyMatch(page::has))
+                        .forEach(item -> kinds.put(item.kind(), among(page, item.places())));
+                if (left[0] > 0 && !kinds.isEmpty()) {
+                    page.open(contract).grid().read(row -> {
+                        kinds.forEach((kind, has) -> {
+                            if (has.test(row)) {
+                                left[0] = taker.take(kind, page.name(), row) ? left[0] - 1 : 0;
+                            }
+                        });
+                        return left[0] > 0;
+                    });
+                }
+            }
+        }
     }
 
     /** Whether a record of a page is in one of some places. */

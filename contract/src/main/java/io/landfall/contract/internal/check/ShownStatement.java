@@ -15,9 +15,18 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** A statement as pages, receipts and the command line show it: what the file has, less each item, is what counts. */
-public record ShownStatement(Statement statement) {
+/**
+ * A statement as pages, receipts and the command line show it: what the file has, less each item, is what counts.
+ *
+ * @param isJoined whether it is that of a folder or a period
+ */
+public record ShownStatement(Statement statement, boolean isJoined) {
     private static final int MAX_AMOUNTS = 3;
+
+    /** Of one file. */
+    public ShownStatement(Statement statement) {
+        this(statement, false);
+    }
 
     /**
      * One line of the statement.
@@ -45,7 +54,7 @@ public record ShownStatement(Statement statement) {
     public static boolean canBeTakenBack(Kind kind) {
         return switch (kind) {
             case UNPROVEN, DIFFERING_SUMS, ANSWERED, MARKED -> true;
-            case PROVEN, REJECTED, CHANGED, COUNTED, HEADINGS, OTHER_TABLES -> false;
+            case PROVEN, REPLACED, REJECTED, CHANGED, COUNTED, HEADINGS, OTHER_TABLES -> false;
         };
     }
 
@@ -60,7 +69,7 @@ public record ShownStatement(Statement statement) {
             lines.add(
                     0,
                     new Line(
-                            Message.of("statement.in-file"),
+                            isJoined ? Message.of("statement.in-files") : Message.of("statement.in-file"),
                             count(statement.linesInFile()),
                             amounts(statement::amountInFile),
                             Optional.empty()));
@@ -105,6 +114,7 @@ public record ShownStatement(Statement statement) {
             case ANSWERED -> Message.of("statement.answered");
             case MARKED -> Message.of("statement.marked");
             case PROVEN -> Message.of("statement.proven");
+            case REPLACED -> Message.of("statement.replaced");
             case REJECTED -> Message.of("statement.rejected");
             case CHANGED -> Message.of("statement.changed");
             case COUNTED -> Message.of("statement.counted");
@@ -163,7 +173,7 @@ public record ShownStatement(Statement statement) {
         return json;
     }
 
-    private void put(ObjectNode json, Item item) {
+    void put(ObjectNode json, Item item) {
         json.put("kind", CheckList.word(item.kind())).put("lines", item.lines());
         put(json, item.kind().hasAmounts() ? amounts(item::amount) : List.of());
         ArrayNode places = json.putArray("places");
