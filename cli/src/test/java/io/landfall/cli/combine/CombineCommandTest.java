@@ -294,6 +294,7 @@ class CombineCommandTest {
 
         typed = Optional.of("x\n9\n" + leaveOut.strip().charAt(0) + "\n");
         JsonNode refusing = combineWith(contract("series: additions"), 0);
+        Files.delete(root.resolve("in.answers.odcs.yaml"));
         typed = Optional.of("\n");
         JsonNode recommended = combineWith(contract("series: additions"), 0);
 
