@@ -61,7 +61,6 @@ final class DerivedFigures {
             int[] open = IntStream.range(0, lines.size())
                     .filter(at -> lines.get(at).is(Verdict.OPEN))
                     .filter(at -> lines.get(at).isUnlike || lines.get(at).isCalledDerived || isInSummary(at))
-                    .filter(at -> lines.get(at).isCalledDerived || !continuesTheNumbers(lines.get(at)))
                     .limit(MAX_LINES)
                     .toArray();
             for (int at : open) {
@@ -71,17 +70,6 @@ final class DerivedFigures {
                 }
             }
         }
-    }
-
-    /** Whether a line has the running number that is missing between its neighbours. */
-    private boolean continuesTheNumbers(LeftLine line) {
-        double[] numbers = rows.figures()[0];
-        return line.place > 0
-                && line.place < rows.slots()
-                && numbers[line.place - 1] < line.figures[0]
-                && line.figures[0] < numbers[line.place]
-                && numbers[line.place] - numbers[line.place - 1] <= NEAR
-                && line.figures[0] == Math.rint(line.figures[0]);
     }
 
     /** Whether a line is below all rows, and below a proven line. */

@@ -41,13 +41,15 @@ final class LeftLine {
         DIFFERS
     }
 
-    LeftLine(Row row, Looks looks, int place, double[] figures, boolean isAfterGap) {
+    LeftLine(Row row, Looks looks, ReadRows rows, double[] figures, boolean isAfterGap) {
+        this.place = rows.slotsBefore(row.line());
         this.row = row;
         this.look = looks.of(row);
-        this.isUnlike = looks.isUnlike(look);
         this.isCalledDerived = looks.isCalledDerived(row, look);
+        // An item may lack its code, and still has its number.
+        this.isUnlike = looks.isUnlike(look)
+                && (isCalledDerived || look.marks().bold() || look.hasFormula() || !rows.lacksNumber(place, figures));
         this.looksLikeARow = !isUnlike && !isAfterGap && !isCalledDerived;
-        this.place = place;
         this.figures = figures;
         this.isAfterGap = isAfterGap;
         this.verdict = stated().findAny().isPresent() ? Verdict.OPEN : Verdict.HEADING;

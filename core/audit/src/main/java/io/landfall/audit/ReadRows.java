@@ -22,6 +22,7 @@ final class ReadRows {
     private static final int MAX_COLUMNS = 64;
     private static final int MAX_CELLS = 2_000_000;
     private static final int SIDE_SAMPLE = 20;
+    private static final int MAX_GAP = 4;
 
     /** The fields of figures that are added up. An index into it is a <em>column</em>. */
     final int[] figureFields;
@@ -173,6 +174,16 @@ final class ReadRows {
     int slotsBefore(long line) {
         int found = Arrays.binarySearch(slots, 0, size, line);
         return found < 0 ? -found - 1 : found;
+    }
+
+    /** Whether a line with so many slots above it has a running number that is missing between its neighbours. */
+    boolean lacksNumber(int place, double[] ofLine) {
+        if (figures.length == 0 || place == 0 || place == size) {
+            return false;
+        }
+        double above = figures[0][place - 1];
+        double below = figures[0][place];
+        return above < ofLine[0] && ofLine[0] < below && below - above <= MAX_GAP && ofLine[0] == Math.rint(ofLine[0]);
     }
 
     /** By column and slot; NaN stands for none. */

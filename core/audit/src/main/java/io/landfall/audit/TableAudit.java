@@ -97,7 +97,7 @@ final class TableAudit {
         });
         addRejected(rejected);
         for (Row row : left) {
-            lines.add(new LeftLine(row, looks, rows.slotsBefore(row.line()), figures(row), afterGap.get(lines.size())));
+            lines.add(new LeftLine(row, looks, rows, figures(row), afterGap.get(lines.size())));
         }
         if (left.size() == MAX_LEFT) {
             checks.add(new Check(

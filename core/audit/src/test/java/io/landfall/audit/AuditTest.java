@@ -104,6 +104,18 @@ class AuditTest {
     }
 
     @Test
+    void namesAnItemWithoutACodeByItsRunningNumber() throws IOException {
+        assertThat(faults("""
+                No#|Code|Name|Pieces#|Amount#
+                1|A-1|brush|274|3477.06
+                2|A-2|drill|166|2250.96
+                3|A-3|tape|189|7114.61
+                -4||hook|160|355
+                5|A-5|hose|128|3015.68
+                """)).containsExactly("LOST_ROWS [5]");
+    }
+
+    @Test
     void provesTheSumOfOneRowBesideLikeSums() throws IOException {
         assertThat(faults("""
                 Name|Amount#
