@@ -160,6 +160,7 @@ public final class CombineCommand implements Callable<Integer> {
             }
         }
         if (interview.memory().hasChanged() && Files.exists(kept)) {
+            progress.clear();
             terminal.complain("Your answers are kept in " + shown(kept) + " for the next time.");
         }
         return result.get();

@@ -29,6 +29,10 @@ import java.util.stream.Collectors;
 /** Lets a person correct on the terminal how files are read. Each step gives all marks of the folder, or nothing if it changes none. */
 final class MarkFiles {
     private static final int MAX_LISTED = 12;
+
+    /** Of proven sums and other tables, which can't be kept, a few examples suffice. */
+    private static final int MAX_EXPLAINED = 3;
+
     private static final int MAX_EXCERPTS = 5;
     private static final int FIRST_LINES = 25;
     private static final int MAX_WIDTH = 110;
@@ -75,14 +79,15 @@ final class MarkFiles {
                 .filter(each -> ShownStatement.canBeTakenBack(each.item.kind()))
                 .limit(MAX_LISTED)
                 .toList();
-        terminal.complain(terminal.busy(all.isEmpty() ? "No line with figures was left out." : "What was left out"));
-        for (LeftOut each : all.subList(0, Math.min(all.size(), MAX_LISTED))) {
+        int shown = Math.min(all.size(), open.size() + MAX_EXPLAINED);
+        for (LeftOut each : all.subList(0, shown)) {
             show(open.contains(each) ? (open.indexOf(each) + 1) + ")" : " -", each);
         }
-        if (all.size() > MAX_LISTED) {
-            terminal.complain("  and " + (all.size() - MAX_LISTED) + " more; a workbook as the result lists all");
+        if (all.size() > shown) {
+            terminal.complain("  and " + (all.size() - shown) + " more; a workbook as the result lists all");
         }
         if (open.isEmpty()) {
+            terminal.complain("Nothing was left out without proof.");
             return Optional.empty();
         }
         Optional<LeftOut> chosen = menu.numbers("Which are rows? One number", 1, open.size(), 1)
