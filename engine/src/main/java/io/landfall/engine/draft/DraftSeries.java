@@ -71,7 +71,10 @@ final class DraftSeries {
                 && files.stream()
                         .flatMap(file -> file.span().stream())
                         .allMatch(span -> span.first().equals(span.last()));
-        this.place = !hasTime || !pairs.isEmpty() || questions.stated().series().isPresent()
+        this.place = !hasTime
+                        || !pairs.isEmpty()
+                        || sample.mostShareTime()
+                        || questions.stated().series().isPresent()
                 ? DraftDates.place(files)
                         .or(() -> hasTime || !areOfSeveralSources() ? Optional.empty() : placeOfOnlyDate())
                 : Optional.empty();
@@ -114,7 +117,7 @@ final class DraftSeries {
         return withSums.apply(candidate.declaredIn(yaml, contract));
     }
 
-    /** Files that grow or move on are no snapshots, whatever they list. */
+    /** Files that grow or move on are no snapshots, whatever they list, unless their rows have the time of their last change. */
     private double asSnapshots() {
         Optional<DateSource> date = dateOfSnapshots();
         double against = SeriesSign.SNAPSHOTS.times(1);
@@ -126,9 +129,9 @@ final class DraftSeries {
                         .overview()
                         .sums()
                 : contract.overview().sums();
-        double score = new SnapshotSigns(contract, senders, hasTime && !hasSingleDays, sums)
-                .score(sample.ofSenders(), date.get());
-        return score - (score - against) * sample.share(pairs, FilePair::goesOn);
+        SnapshotSigns signs = new SnapshotSigns(contract, senders, hasTime && !hasSingleDays, sums);
+        double score = signs.score(sample.ofSenders(), date.get());
+        return Math.max(score - (score - against) * sample.share(pairs, FilePair::goesOn), signs.byTimesOfChange());
     }
 
     private Optional<DateSource> dateOfSnapshots() {

@@ -33,10 +33,10 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
         SeriesSign name = name(earlier, later);
         List<String> figures = earlier.figuresLike(later);
         List<String> identity = key.isEmpty() ? earlier.labelsLike(later) : key;
-        int[] partners = partners(earlier, later, identity);
+        int[] partners = datedPartners(earlier, later, identity);
         if (key.isEmpty() && name != SeriesSign.OTHER_NAME) {
             for (List<String> other : despiteChangedTexts(earlier, later)) {
-                int[] more = partners(earlier, later, other);
+                int[] more = datedPartners(earlier, later, other);
                 if (SampledRows.count(more) > SampledRows.count(partners)) {
                     partners = more;
                     identity = other;
@@ -85,6 +85,15 @@ record FilePair(SeenFile earlier, SeenFile later, int[] partners, double samenes
     /** Whether more than a fifth of a file's rows have the identity of an earlier row. */
     private static boolean recur(SeenFile file, List<String> identity) {
         return 5 * file.distinct(identity) < 4 * file.size();
+    }
+
+    /** A line without a date, such as a remark that each file has, is in no common time. */
+    private static int[] datedPartners(SeenFile earlier, SeenFile later, List<String> columns) {
+        int[] partners = partners(earlier, later, columns);
+        if (earlier.time().isPresent()) {
+            Arrays.setAll(partners, row -> earlier.day(row).isPresent() ? partners[row] : -1);
+        }
+        return partners;
     }
 
     static int[] partners(SeenFile earlier, SeenFile later, List<String> columns) {

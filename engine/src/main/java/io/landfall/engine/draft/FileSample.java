@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What a draft has read of one file: the headers of its tables, what their values are like, and some rows. */
@@ -137,7 +138,7 @@ final class FileSample {
 
     /** The same tables with more rows, if the file has more and reads in the same way. */
     List<Table> withMoreRows() throws IOException {
-        if (isWhole() || size.isAll()) {
+        if (isWhole()) {
             return tables;
         }
         List<Table> more;
@@ -239,7 +240,7 @@ final class FileSample {
             if (tables.isEmpty() && firstRows.size() < UnreadValues.MAX_ROWS) {
                 firstRows.add(row);
             }
-            if (!row.misquoted() && row.extent() <= width) {
+            if (!row.misquoted() && row.extent() <= width && !repeatsHeader(row, table.names())) {
                 kept.add(row);
                 for (int field = 0; field < width && size.cells() > 0; field++) {
                     ofField[field].add(row, field);
@@ -257,6 +258,14 @@ final class FileSample {
                     && (typesNumbers || (column.lengths.cardinality() == 1 && column.lengths.length() > 4));
         }
         tables.add(new Table(table, profiles, kept.build().endingAs(opened.end())));
+    }
+
+    /** Landing leaves such a line out. The first rows of a long file may still have it. */
+    private static boolean repeatsHeader(Row row, List<String> names) {
+        return names.size() > 1
+                && row.text(0).equals(names.get(0))
+                && IntStream.range(1, names.size())
+                        .allMatch(field -> row.text(field).equals(names.get(field)));
     }
 
     private ColumnProfile[] profiles(FoundTable table) {

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.history.MovedStart;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.SeriesTrial;
 import io.landfall.engine.history.VersionRows.By;
@@ -148,8 +149,9 @@ final class SeriesResult {
         return pair.sameness() >= SeriesSign.CLEAR
                 && pair.repeated(pair.earlier()) >= SURELY_WHOLE
                 && !keepsApart(pair)
-                && counting.containsKey(pair.later())
-                && pair.dropped().anyMatch(row -> counts(pair.earlier(), row));
+                && counting.containsKey(pair.earlier())
+                && ((counting.containsKey(pair.later()) && pair.dropped().anyMatch(row -> counts(pair.earlier(), row)))
+                        || MovedStart.isBetween(version(pair.earlier()), version(pair.later()), versions::values));
     }
 
     private double lost(List<FilePair> pairs) {

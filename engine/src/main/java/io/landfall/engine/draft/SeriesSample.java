@@ -96,6 +96,16 @@ record SeriesSample(List<List<SeenFile>> ofSenders, boolean isAll) {
         return ofSenders.stream().flatMap(List::stream).toList();
     }
 
+    /** Whether most files reach back over more than the last day of their sender's file before. */
+    boolean mostShareTime() {
+        long sharing = ofSenders.stream()
+                .mapToLong(files -> IntStream.range(1, files.size())
+                        .filter(at -> files.get(at).overtakes(files.get(at - 1)))
+                        .count())
+                .sum();
+        return 2 * sharing > files().size();
+    }
+
     /** Rows with a stated key are the same records, whatever their dates. */
     List<FilePair> pairs(DraftKey key) {
         List<FilePair> pairs = new ArrayList<>();

@@ -44,6 +44,8 @@ enum SeriesSign {
     ONLY_GROWTH(3.5),
     /** Beyond chance. Rents stay, too, so it counts only from day to day, or if nothing is added up. */
     STEADY_FIGURES(6),
+    /** Each row has the time of its item's last change: some rows return with a new time, and the others as they were. */
+    TIMES_OF_CHANGE(12),
 
     // How a candidate fits. It also loses the sameness of the pair of files that it treats worst.
 

@@ -9,6 +9,7 @@ import io.landfall.engine.history.Revision;
 import io.landfall.format.value.Vocabulary;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,12 @@ final class SnapshotSigns {
     /** A running total grows by more in the last month of a year. Smaller steps are steady figures. */
     private static final double MIN_GROWTH = 1.05;
 
+    /** A full list keeps this share of the items of the one before. */
+    private static final double MOST_ITEMS = 0.8;
+
+    /** A register also changes a few dates, as when a delivery is put off. */
+    private static final double MIN_CHANGED = 0.2;
+
     private static final Pattern VALUE = Pattern.compile("(?iu)values?|значение|wert");
 
     private final DatasetContract contract;
@@ -45,6 +52,7 @@ final class SnapshotSigns {
     private double names;
     private double wordless;
     private double steady;
+    private double changes;
     private int rows;
     private int unchanged;
     private boolean onlyGrow = true;
@@ -74,8 +82,10 @@ final class SnapshotSigns {
                         .filter(other -> other.day.isBefore(later.day))
                         .max(Comparator.comparing((Dated other) -> other.family.equals(later.family))
                                 .thenComparing(Dated::day))
-                        .ifPresent(earlier ->
-                                add(earlier.file, later.file, ChronoUnit.DAYS.between(earlier.day, later.day)));
+                        .ifPresent(earlier -> {
+                            add(earlier.file, later.file, ChronoUnit.DAYS.between(earlier.day, later.day));
+                            changes += rowsHaveOwnDates && haveTimesOfChange(earlier, later) ? 1 : 0;
+                        });
             }
         }
         if (pairs == 0) {
@@ -122,6 +132,37 @@ final class SnapshotSigns {
             unchanged += isUnchanged && same == 1 ? 1 : 0;
             rows += paired;
         }
+    }
+
+    /** After {@link #score}: the evidence of {@link SeriesSign#TIMES_OF_CHANGE}. On some days all items change, or none. */
+    double byTimesOfChange() {
+        return SeriesSign.SNAPSHOTS.times(1)
+                + SeriesSign.TIMES_OF_CHANGE.times(Math.min(1, 2 * changes / Math.max(1, pairs)));
+    }
+
+    private boolean haveTimesOfChange(Dated earlier, Dated later) {
+        if (!earlier.file.sharesTime(later.file)) {
+            return false;
+        }
+        List<String> time = earlier.file.time().stream().toList();
+        long[] before = earlier.file.hashes(time);
+        long[] after = later.file.hashes(time);
+        int[] partners = items(earlier.file, later.file);
+        int[] changed = FilePair.paired(partners)
+                .filter(row -> before[row] != after[partners[row]])
+                .toArray();
+        int paired = SampledRows.count(partners);
+        List<String> values = Stream.concat(time.stream(), earlier.file.figuresLike(later.file).stream())
+                .toList();
+        return paired >= Math.max(SURE_ITEMS, MOST_ITEMS * earlier.file.size())
+                && changed.length >= MIN_CHANGED * paired
+                && changed.length < paired
+                && FilePair.equal(earlier.file, later.file, partners, values) == paired - changed.length
+                && Arrays.stream(changed)
+                        .allMatch(row -> later.file
+                                .day(partners[row])
+                                .filter(day -> !day.isBefore(earlier.day.minusDays(1)) && !day.isAfter(later.day))
+                                .isPresent());
     }
 
     private void addGrowth(SeenFile earlier, SeenFile later, int[] partners) {

@@ -57,6 +57,17 @@ record Finding(
         return new Finding(topic, other, rows, weight, recommended, text);
     }
 
+    /** About one of the exports before a {@link MovedStart}. The text names only the last of them. */
+    static Finding movedStart(Version old, Version last) {
+        return new Finding(
+                Doubt.Topic.OVERLAP,
+                old,
+                old.stored().rows(),
+                DoubtPolicy.Effect.QUESTION,
+                Doubt.Answer.REPLACE,
+                Message.of("doubt.moved-start").with("file", named(last)));
+    }
+
     /** The doubted version seems to be the other one with another date or sender. */
     static Finding ofSuccessor(Rules rules, Version other, Message text) {
         return new Finding(

@@ -50,7 +50,24 @@ final class Overlaps {
                         .ifPresent(found::add);
             }
         }
+        for (Finding finding : List.copyOf(found)) {
+            if (finding.recommended() == Answer.REPLACE && hasMovedStart(pending, version, finding.other())) {
+                found.remove(finding);
+                withDisplaced(pending, finding.other())
+                        .forEach(old -> found.add(Finding.movedStart(old, finding.other())));
+            }
+        }
         return found;
+    }
+
+    /** A version and the exports that it has displaced. They would count again if it alone were replaced. */
+    private Stream<Version> withDisplaced(Pending pending, Version version) {
+        return Stream.concat(
+                Stream.of(version),
+                displacement.neighbours(pending, version).stream()
+                        .filter(old -> !pending.counts(old)
+                                && rules.isLater(version, old)
+                                && version.spans(old, Span::covers).orElse(false)));
     }
 
     /** Whether the later of two cumulative versions has all days of the other, and further ones. What it lacks may be cancelled. */
@@ -133,6 +150,11 @@ final class Overlaps {
         boolean asks;
         if (rules.isComplete()) {
             asks = bothCount && rules.key().isEmpty() && differOnFirstDay(pending, later, earlier, span);
+            if (asks && onlyMeet(later, earlier, span, before)) {
+                return Optional.of(Answer.ADD);
+            }
+        } else if (bothCount && hasMovedStart(pending, later, earlier)) {
+            return Optional.of(later.id().equals(version.id()) ? Answer.REPLACE : Answer.REFUSE);
         } else {
             asks = span.covers(before)
                     ? Succession.isClearlyFewer(rows.within(later, before).size(), had)
@@ -141,6 +163,21 @@ final class Overlaps {
         return asks
                 ? Optional.of(rules.isForm() && span.equals(before) ? Answer.REPLACE : Answer.UPDATE)
                 : Optional.empty();
+    }
+
+    private boolean hasMovedStart(Pending pending, Version later, Version earlier) throws IOException {
+        return rules.is(SeriesRules.Kind.CUMULATIVE)
+                && !rules.isForm()
+                && MovedStart.isBetween(earlier, later, () -> pending.all(any -> true))
+                && !Succession.isClearlyFewer(
+                        rows.within(later, earlier.facts().span().orElseThrow()).size(),
+                        earlier.stored().rows());
+    }
+
+    /** A month that runs past midnight shares a day with the next one, and no row. An update would only remove rows. */
+    private boolean onlyMeet(Version later, Version earlier, Span span, Span before) throws IOException {
+        return before.last().toLocalDate().equals(span.first().toLocalDate())
+                && rows.compare(later, earlier, rules.updates()).mine().isEmpty();
     }
 
     /** One mistyped date widens a span over days that the file is not about. */

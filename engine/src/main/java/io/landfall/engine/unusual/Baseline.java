@@ -88,6 +88,13 @@ public final class Baseline {
         return take(own(file).every.tailSet(file, false).iterator(), MAX_FILES);
     }
 
+    /** The nearest files of other senders, usual or not. */
+    List<Profile> ofOtherSenders(Profile file) {
+        return around(file, all.every).stream()
+                .filter(other -> other.sender().isPresent() && !other.sender().equals(file.sender()))
+                .toList();
+    }
+
     /** The files in no doubt that arrived before it: of its sender, if there are any. The last is first. */
     List<Profile> arrivedBefore(Profile file) {
         Timeline line = own(file).undoubtedByArrival.lower(file) == null ? all : own(file);

@@ -18,13 +18,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
 /** Compares a file with its neighbours by date. Each check ends at the first sign that the file is usual, as nearly all are. */
 public final class Comparison {
     private static final int MAX_REMARKS = 10;
+    private static final int MIN_OTHER_SENDERS = 2;
+    private static final double MIN_DAILY_SHARE = 0.8;
+    private static final int MAX_SEASON_DAYS = 150;
     private static final String DAYS = "unusual.days";
     private static final List<String> OF_LENGTH = List.of("unusual.few-rows", "unusual.many-rows", DAYS);
+    private static final List<String> OF_SIZE = List.of("unusual.larger", "unusual.smaller", "unusual.zeros");
 
     private final DatasetContract contract;
     private final Baseline baseline;
@@ -134,6 +139,9 @@ public final class Comparison {
             boolean isGross = GrossReasons.isGross(finding.reason());
             boolean mayPass = contract.fileRules().unusual() != UnusualFile.HOLD;
             Optional<Profile> noticed = change.noticedAt(finding).filter(any -> mayPass && !isGross);
+            if (mayPass && OF_SIZE.contains(finding.reason().code()) && change.isSeason(finding)) {
+                continue;
+            }
             if (noticed.isPresent()) {
                 remarks.add(Message.of("comparison.continues")
                         .with("file", noticed.get().file().name()));
@@ -157,6 +165,7 @@ public final class Comparison {
                 .flatMap(column -> new PeriodCheck(file, column, contract.columns())
                         .finding(peers, baseline, DoubtPolicy.of(contract).asksAboutOtherFiles()))
                 .ifPresent(findings::add);
+        findings.removeIf(finding -> OF_LENGTH.contains(finding.reason().code()) && isShortForAll(file, peers));
         // Which columns are filled is a sender's habit, and files of one day may be about different measures.
         List<Profile> earlier = peers.stream()
                 .filter(peer ->
@@ -172,6 +181,9 @@ public final class Comparison {
                         .ifPresent(findings::add);
             }
         }
+        findings.removeIf(finding -> OF_SIZE.contains(finding.reason().code())
+                && !GrossReasons.isGross(finding.reason())
+                && isSeasonAmongYears(file, peers));
         contract.series().ifPresent(series -> {
             // Cumulative files grow, and begin anew each year.
             findings.removeIf(finding -> series.kind() == SeriesRules.Kind.CUMULATIVE
@@ -180,6 +192,42 @@ public final class Comparison {
             findings.sort(Comparator.comparing(finding -> !GrossReasons.isGross(finding.reason())));
         });
         return findings;
+    }
+
+    /** Whether several other senders have the same few days, as in a year that is not over, and these days have their usual rows. */
+    private boolean isShortForAll(Profile file, List<Profile> peers) {
+        if (time.isEmpty() || file.sender().isEmpty() || !file.of(time.get()).hasDays()) {
+            return false;
+        }
+        Column column = time.get();
+        ColumnFigures own = file.of(column);
+        long senders = baseline.ofOtherSenders(file).stream()
+                .filter(other -> other.of(column).firstDay() == own.firstDay()
+                        && other.of(column).lastDay() == own.lastDay())
+                .map(Profile::sender)
+                .distinct()
+                .count();
+        List<Profile> longer = peers.stream()
+                .filter(peer -> peer.of(column).hasDays() && peer.of(column).days() > own.days())
+                .toList();
+        ToDoubleFunction<Profile> daily =
+                each -> (double) each.rows().read() / (double) each.of(column).days();
+        return senders >= MIN_OTHER_SENDERS
+                && 2 * longer.size() > peers.size()
+                && daily.applyAsDouble(file)
+                        >= MIN_DAILY_SHARE * quantile(longer.stream().mapToDouble(daily), 0.5);
+    }
+
+    /** The figures of whole years don't show those of a winter. */
+    private boolean isSeasonAmongYears(Profile file, List<Profile> peers) {
+        return time.filter(
+                        column -> file.of(column).hasDays() && file.of(column).days() <= MAX_SEASON_DAYS)
+                .filter(column -> quantile(
+                                peers.stream().mapToDouble(peer ->
+                                        (double) peer.of(column).days()),
+                                0.5)
+                        > 2 * MAX_SEASON_DAYS)
+                .isPresent();
     }
 
     private boolean isCode(Column column) {

@@ -74,6 +74,17 @@ final class LastingChange {
                 && (!finding.mayBeCut() || others >= MIN_RECURRING_IF_CUT || followsCalendar(finding));
     }
 
+    /** Whether the same month of another year has the difference too, and files between the two don't. Another unit would stay. */
+    boolean isSeason(Finding finding) {
+        LocalDate own = LocalDate.ofEpochDay(file.epochDay());
+        return Stream.of(before, after)
+                        .flatMap(side -> side.stream().dropWhile(finding.isSharedBy()))
+                        .filter(finding.isSharedBy())
+                        .map(other -> LocalDate.ofEpochDay(other.epochDay()))
+                        .anyMatch(day -> day.getMonth() == own.getMonth() && day.getYear() != own.getYear())
+                && isSharedOn(finding, day -> day.getMonth() == own.getMonth() && day.getYear() != own.getYear(), 1);
+    }
+
     private boolean followsCalendar(Finding finding) {
         LocalDate own = LocalDate.ofEpochDay(file.epochDay());
         return isSharedOn(finding, day -> day.getDayOfWeek() == own.getDayOfWeek(), MIN_RECURRING)

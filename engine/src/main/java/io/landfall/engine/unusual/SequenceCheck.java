@@ -68,7 +68,8 @@ final class SequenceCheck {
         List<Profile> near = Stream.concat(before.stream(), after.stream()).toList();
         boolean isAlone = near.stream().allMatch(other -> (double) distance(other) > far);
         if (last(file) > latest) {
-            return isAlone && (double) (last(file) - latest - waited) > far;
+            // A whole year may follow a first, short one. A stray date makes a file too long instead.
+            return isAlone && (double) (last(file) - latest - waited) > far && !beginsAfter(latest);
         }
         if (!isInOrder(series)) {
             return isAlone;
@@ -77,6 +78,11 @@ final class SequenceCheck {
         return Stream.concat(series.stream().limit(2), near.stream().filter(file::isAtPathOf))
                         .allMatch(other -> (double) (last(other) - last(file)) > backLimit(pace))
                 && !fillsAGap(before, after, pace);
+    }
+
+    private boolean beginsAfter(long day) {
+        long gap = file.of(column).firstDay() - day;
+        return gap >= 0 && gap <= MIN_SLACK_DAYS;
     }
 
     private boolean isInOrder(List<Profile> lastFirst) {

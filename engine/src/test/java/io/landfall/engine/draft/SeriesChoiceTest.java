@@ -3,6 +3,7 @@ package io.landfall.engine.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.series.SeriesRules;
@@ -13,10 +14,13 @@ import io.landfall.engine.history.Rules;
 import io.landfall.engine.layout.Reading;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntBinaryOperator;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -116,6 +120,74 @@ class SeriesChoiceTest implements Questions {
 
         assertThat(series(each(3, export))).isEqualTo("OVERLAPPING complete ROWS []");
         assertThat(asked).isEmpty();
+    }
+
+    private SourceFile[] exports(IntUnaryOperator firstDay) {
+        return each(
+                6,
+                n -> file(
+                        "visits 2025-09-0" + n + ".csv",
+                        "Day,Amount",
+                        firstDay.applyAsInt(n),
+                        24 + n,
+                        day -> LocalDate.of(2025, 8, day) + "," + (amount(day, 0) + n)));
+    }
+
+    @Test
+    void takesExportsWhoseStartMovesOnceForCumulativeButNotAWindowThatHasFilled() throws IOException {
+        assertThat(series(exports(n -> n <= 3 ? 1 : 2))).startsWith("CUMULATIVE");
+        assertThat(series(exports(n -> Math.max(1, n - 2)))).startsWith("OVERLAPPING complete");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void addsLongMonthsThatRunPastMidnightAndRepeatTheirHeader() throws IOException {
+        String header = "Ticket,Sold,Goods,Amount";
+        IntFunction<SourceFile> month = n -> file("sales " + n + ".csv", header, 1, 40_000, row -> {
+            LocalDate day = row % 9_000 == 0 ? LocalDate.of(2025, n + 1, 1) : LocalDate.of(2025, n, 1 + row % 28);
+            return row % 700 == 0
+                    ? header
+                    : (n * 100_000 + row / 2) + "," + day + ",Goods of the kind " + row % 31 + ","
+                            + amount(row % 999, n);
+        });
+
+        assertThat(series(each(3, month))).isEqualTo("ADDITIONS MODIFIED []");
+        assertThat(asked).isEmpty();
+    }
+
+    /** Each day lists all depots. The one that a row is about has changed last on the day that a function gives. */
+    private SourceFile[] depots(IntBinaryOperator changedOn) {
+        return each(
+                6,
+                n -> file("2025-08-1" + n + ".csv", "Depot,Changed,Amount", 1, 15, row -> {
+                    int day = changedOn.applyAsInt(n, row);
+                    return "Depot " + row + ",2025-08-" + (10 + day) + " 08:" + (10 + row) + "," + amount(row, day);
+                }));
+    }
+
+    @Test
+    void takesListsWithTheTimeOfEachLastChangeForSnapshots() throws IOException {
+        assertThat(series(depots((day, row) -> day - (day + row) % 2))).isEqualTo("SNAPSHOTS FILE []");
+        assertThat(series(depots((day, row) -> day))).startsWith("ADDITIONS");
+    }
+
+    @Test
+    void choosesTheSameSeriesFromAllRowsOfLongExportsAsFromSamples() throws IOException {
+        SourceFile[] files = each(
+                3,
+                n -> file(
+                        "export " + n + ".csv",
+                        "Docket,Day,Goods,Amount",
+                        30_000 * n,
+                        30_000 * n + 40_000,
+                        row -> "D" + row + "," + LocalDate.of(2025, 1, 1).plusDays(row / 1_000) + ","
+                                + "Wool of the kind ".repeat(3) + row % 31 + "," + amount(row % 999, 0)));
+
+        assertThat(ContractDraft.of(List.of(files), "mill", CsvDialect.FIND_CHARSET, this)
+                        .contract()
+                        .series())
+                .isEqualTo(draft(files).series())
+                .hasValueSatisfying(series -> assertThat(series.kind()).isEqualTo(SeriesRules.Kind.OVERLAPPING));
     }
 
     @Test

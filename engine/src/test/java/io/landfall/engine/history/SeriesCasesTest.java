@@ -9,8 +9,10 @@ import io.landfall.contract.layout.FileRef;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +46,49 @@ class SeriesCasesTest {
         assertThat(data.advice(data.put("b.csv", "2025-03-01,3", "2026-03-02,4")))
                 .isEqualTo(Answer.REFUSE);
         assertThat(data.counting()).containsExactly("2026-01-01,1", "2026-01-02,2");
+    }
+
+    @Test
+    void advisesToKeepTheRowsOfAMonthThatRunsPastMidnight(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,item,amount", "series: {kind: overlapping, complete: true}");
+        data.put("a.csv", "2026-01-30,saw,1", "2026-02-01,axe,2");
+        String next = data.put("b.csv", "2026-02-01,file,3", "2026-02-02,saw,4");
+
+        data.answer(next, data.advice(next));
+
+        assertThat(data.counting()).hasSize(4);
+    }
+
+    private static String[] daysOfMarch(int first, int last) {
+        return IntStream.rangeClosed(first, last)
+                .mapToObj(day -> LocalDate.of(2026, 3, day) + "," + last)
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void advisesToReplaceAllExportsBeforeAStartThatHasMovedOnce(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "series: cumulative");
+        data.put("a.csv", daysOfMarch(1, 24));
+        data.put("b.csv", daysOfMarch(1, 25));
+        assertThat(data.advice(data.put("c.csv", daysOfMarch(2, 26)))).isEqualTo(Answer.UPDATE);
+        String last = data.put("d.csv", daysOfMarch(2, 27));
+
+        data.answer(last, data.advice(last));
+
+        assertThat(data.counting()).containsExactly(daysOfMarch(2, 27));
+    }
+
+    @Test
+    void advisesToKeepTheDaysThatAWindowLeavesBehind(@TempDir Path root) throws Exception {
+        SmallDataset data = new SmallDataset(root, "day,amount", "series: cumulative");
+        data.put("a.csv", daysOfMarch(1, 24));
+        data.put("b.csv", daysOfMarch(1, 25));
+        for (int first = 2; first <= 4; first++) {
+            String next = data.put(first + ".csv", daysOfMarch(first, first + 24));
+            data.answer(next, data.advice(next));
+        }
+
+        assertThat(data.counting()).hasSize(28);
     }
 
     @Test

@@ -221,6 +221,57 @@ class ArchiveTest {
     }
 
     @Test
+    void aWinterOfEachYearIsASeason() {
+        send(Arrival.TOGETHER, months(month -> named(month, rows(month, 56, (month + 2) % 12 < 4 ? 3 : 300))));
+        assertThat(doubted()).isEmpty();
+    }
+
+    @Test
+    void anotherUnitThatLastsForYearsIsNoSeason() {
+        send(Arrival.TOGETHER, months(month -> named(month, rows(month, 56, month < 14 ? 300 : 3))));
+        assertThat(doubted()).hasSize(MONTHS - 14);
+    }
+
+    private static List<String> days(String first, String last, int amount) {
+        return LocalDate.parse(first)
+                .datesUntil(LocalDate.parse(last).plusDays(1))
+                .map(day -> day + "," + amount + ",")
+                .toList();
+    }
+
+    @Test
+    void theShortFirstAndLastYearsOfSeveralMetersAreUsual() {
+        List<Sent> files = new ArrayList<>();
+        for (String meter : List.of("roof", "shed", "yard")) {
+            String first = meter.equals("roof") ? "2020-01-01" : "2020-10-01";
+            files.add(new Sent(meter + "/2020.csv", days(first, "2020-12-31", 100)));
+            for (int year = 2021; year <= 2024; year++) {
+                files.add(new Sent(meter + "/" + year + ".csv", days(year + "-01-01", year + "-12-31", 100)));
+            }
+            files.add(new Sent(meter + "/2025.csv", days("2025-01-01", "2025-02-20", 8)));
+        }
+
+        rents.sendTogether(files);
+
+        assertThat(doubted()).isEmpty();
+    }
+
+    @Test
+    void oneMeterWhoseYearEndsEarlyIsUnusual() {
+        List<Sent> files = new ArrayList<>();
+        for (String meter : List.of("roof", "shed", "yard")) {
+            for (int year = 2021; year <= 2025; year++) {
+                String last = meter.equals("shed") && year == 2025 ? "-02-20" : "-12-31";
+                files.add(new Sent(meter + "/" + year + ".csv", days(year + "-01-01", year + last, 100)));
+            }
+        }
+
+        rents.sendTogether(files);
+
+        assertThat(doubted()).containsExactly("shed/2025.csv");
+    }
+
+    @Test
     void keepsFewProfilesOfALongHistoryButNeighboursOfAllTimes() {
         LocalDate first = LocalDate.of(2020, 1, 1);
         IntFunction<Sent> day = number -> new Sent(

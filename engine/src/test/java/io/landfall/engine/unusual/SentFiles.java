@@ -81,11 +81,11 @@ final class SentFiles {
                 .toList();
     }
 
-    /** The results of the files of one unit, by name. */
+    /** The results of the files of one unit, by name. A folder is a sender. */
     Map<String, Result> sendTogether(List<Sent> files) {
         return judge(
                 files.stream()
-                        .map(file -> profile("", file.name(), file.rows()))
+                        .map(file -> profile(file.name().replaceFirst("/?[^/]*$", ""), file.name(), file.rows()))
                         .toList(),
                 true);
     }
