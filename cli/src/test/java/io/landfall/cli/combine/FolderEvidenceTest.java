@@ -11,11 +11,16 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +54,104 @@ class FolderEvidenceTest {
 
         assertThat(combine().get("questions")).isEmpty();
         assertThat(result()).contains("fish,10.00,2021-12-31", "fish,40.00,2023-12-31", "fish,60.00,2024-12-31");
+    }
+
+    @Test
+    void theLaterPartsOfAnExportTakeTheHeaderOfTheFirstAfterOneQuestion() throws IOException {
+        write("tolls", "Day,Gate,Amount\n2026-02-01,east,1.50\n2026-02-02,west,2.25\n2026-02-03,east,7.10\n");
+        write("tolls_2", "2026-02-04,west,4.00\n2026-02-05,east,9.75\n2026-02-06,west,1.10\n");
+        write("tolls_3", "2026-02-07,east,3.30\n2026-02-08,west,8.20\n2026-02-09,east,2.40\n");
+
+        JsonNode json = combine();
+
+        assertThat(json.get("questions")).hasSize(1);
+        assertThat(total(json, "Amount")).isEqualByComparingTo("39.60");
+    }
+
+    @Test
+    void aFileWithoutAHeaderAndWithAnotherNameStaysAnotherTable() throws IOException {
+        write("tolls_1", "Day,Gate,Amount\n2026-02-01,east,1.50\n2026-02-02,west,2.25\n2026-02-03,east,7.10\n");
+        write("tolls_2", "Day,Gate,Amount\n2026-02-04,west,4.00\n2026-02-05,east,9.75\n2026-02-06,west,1.10\n");
+        write("refunds", "2026-02-07,east,3.30\n2026-02-08,west,8.20\n2026-02-09,east,2.40\n");
+
+        assertThat(total(combine(), "Amount")).isEqualByComparingTo("25.70");
+    }
+
+    @Test
+    void rowsWithARemarkBehindTheLastColumnCountAfterOneQuestion() throws IOException {
+        write("tolls", tolls(day -> day % 25 == 0 ? "10.00,checked,," : "10.00"));
+
+        JsonNode json = combine();
+
+        assertThat(json.get("questions")).hasSize(1);
+        assertThat(total(json, "Amount")).isEqualByComparingTo("1000");
+    }
+
+    @Test
+    void rowsWhoseAmountACommaHasSplitStayRejected() throws IOException {
+        write("tolls", tolls(day -> day % 25 == 0 ? "1,200.00" : "10.00"));
+
+        JsonNode json = combine();
+
+        assertThat(json.get("questions")).isEmpty();
+        assertThat(total(json, "Amount")).isEqualByComparingTo("960");
+    }
+
+    private static String tolls(IntFunction<String> end) {
+        return IntStream.rangeClosed(1, 100)
+                .mapToObj(day -> LocalDate.ofYearDay(2026, day) + ",gate " + day % 3 + "," + end.apply(day) + "\n")
+                .collect(Collectors.joining("", "Day,Gate,Amount\n", ""));
+    }
+
+    @Test
+    void wattHoursAreConvertedToTheUnitOfTheNewestFile() throws IOException {
+        write("meter 2026-01", "Day,Energy (Wh)\n2026-01-05,12500\n2026-01-06,-9999\n2026-01-07,30001\n");
+        write("meter 2026-02", "Day,Energy (kWh)\n2026-02-05,14\n2026-02-06,11\n2026-02-07,19\n");
+
+        assertThat(combine().get("questions")).hasSize(1);
+        assertThat(result()).contains("Energy (kWh)", "-01-05,12.5,", "-01-06,-9.999,", "-01-07,30.001,", "-02-05,14");
+    }
+
+    @Test
+    void thousandsOfRoublesAreConvertedExactly() throws IOException {
+        write("касса 2026-01", "Дата;Сумма, руб.\n05.01.2026;1200,10\n06.01.2026;900,25\n07.01.2026;4100,00\n");
+        write("касса 2026-02", "Дата;Сумма, тыс. руб.\n05.02.2026;1,1\n06.02.2026;2,35\n07.02.2026;0,7\n");
+
+        JsonNode json = combine();
+
+        assertThat(json.get("questions")).hasSize(1);
+        assertThat(total(json, "Сумма, руб.")).isEqualByComparingTo("10350.35");
+    }
+
+    @Test
+    void aRatePerThousandIsNotJoinedWithAPercentage() throws IOException {
+        write("visits 2026-01", "Day,Town,Visits,Share per 1000\n2026-01-05,Ayr,70,4.5\n2026-01-06,Ely,90,6.1\n");
+        write("visits 2026-02", "Day,Town,Visits,Share %\n2026-02-05,Ayr,75,4.7\n2026-02-06,Ely,95,5.2\n");
+
+        assertThat(combine().get("questions")).isEmpty();
+        assertThat(result()).startsWith("Day,Town,Visits,Share per 1000,Share %");
+    }
+
+    @Test
+    void aStraySpaceInASortedListMakesNoPart() throws IOException {
+        write(
+                "towns",
+                IntStream.range(0, 60)
+                        .mapToObj(i -> (i == 20 || i == 45 ? " " : "") + "Town " + i + "," + (900 - 7 * i) + ","
+                                + (500 - 3 * i) + "," + (200 - i) + "\n")
+                        .collect(Collectors.joining("", "Town,Adults,Children,Dogs\n", "")));
+
+        assertThat(combine().get("questions")).isEmpty();
+        assertThat(result().lines()).hasSize(61);
+    }
+
+    private static BigDecimal total(JsonNode json, String header) {
+        return json.get("columns")
+                .valueStream()
+                .filter(column -> column.get("header").asText().equals(header))
+                .map(column -> new BigDecimal(column.get("total").asText()))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void writeFees(String name) throws IOException {

@@ -1,6 +1,7 @@
 package io.landfall.contract.reading;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.MathContext;
 
 /** Converts the numbers of a file to the unit of their column: {@code (value × factor + offset) / divisor}. */
@@ -24,6 +25,12 @@ public record Conversion(BigDecimal factor, BigDecimal offset, BigDecimal diviso
                         .divide(divisor, DIGITS)
                         .doubleValue()
                 : value;
+    }
+
+    /** By how many places it moves the decimal point to the right; 0 if it does anything else. */
+    public int places() {
+        BigDecimal ratio = factor.divide(divisor, MathContext.DECIMAL128).stripTrailingZeros();
+        return offset.signum() == 0 && ratio.unscaledValue().equals(BigInteger.ONE) ? Math.max(0, -ratio.scale()) : 0;
     }
 
     /** A value of the column in the unit of the file. */

@@ -1,6 +1,7 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.engine.layout.header.HeaderUnit;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.layout.spelling.NumberEvidence;
@@ -126,6 +127,12 @@ final class ColumnProfile {
     private final int maxShapes;
     private long seen;
     private boolean unique = true;
+
+    /** Whether some files have it in another unit. */
+    boolean isConverted;
+
+    /** Whether that conversion may give any number of decimals. */
+    boolean needsFractions;
 
     /** Whether rows of its table were not read. */
     boolean isCut;
@@ -337,6 +344,8 @@ final class ColumnProfile {
         lengths.or(later.lengths);
         compactMonths.addAll(later.compactMonths);
         unique &= later.unique;
+        isConverted |= later.isConverted;
+        needsFractions |= later.needsFractions;
         isHeldAsText &= later.isHeldAsText || later.count(Sign.VALUE) == 0;
         cells.add(later.cells);
         years.add(later.years);
@@ -345,6 +354,14 @@ final class ColumnProfile {
             order = later.order;
             later.times.examples().forEach(example -> times.add(example.time(), example.text()));
         }
+    }
+
+    /** Takes a header with another unit, to which its numbers will be converted. */
+    void convertTo(String other) {
+        isConverted = true;
+        needsFractions =
+                HeaderUnit.of(header).to(HeaderUnit.of(other)).orElseThrow().places() == 0;
+        header = other;
     }
 
     NumberProfile sizes() {

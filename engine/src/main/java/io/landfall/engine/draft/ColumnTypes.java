@@ -186,6 +186,9 @@ final class ColumnTypes {
                     "milliseconds since 1970",
                     uniqueness(column));
         }
+        if (column.needsFractions) {
+            return new Decision(DeclaredType.of("number"), "", Values.ANY);
+        }
         boolean fitsDecimal = sizes.integerDigits + sizes.scale <= DECIMAL_DIGITS;
         boolean isFraction = column.cells.has(CellType.PERCENT);
         boolean isPercent = isFraction || column.symbols.contains("%");
@@ -205,7 +208,8 @@ final class ColumnTypes {
         } else if (!sizes.fitsDouble || Double.isInfinite(sizes.most - sizes.least)) {
             return new Decision(DeclaredType.of("string"), "numbers with more digits than any type keeps", Values.ANY);
         }
-        String range = column.isComplete() ? shown(sizes.least) + " to " + shown(sizes.most) : "";
+        String range =
+                column.isComplete() && !column.isConverted ? shown(sizes.least) + " to " + shown(sizes.most) : "";
         return new Decision(
                 type,
                 range,

@@ -10,6 +10,7 @@ import io.landfall.engine.layout.header.HeaderHistory.Field;
 import io.landfall.engine.layout.header.HeaderHistory.Match;
 import io.landfall.engine.layout.header.HeaderHistory.Reason;
 import io.landfall.engine.layout.header.HeaderHistory.Spelling;
+import io.landfall.engine.layout.header.HeaderUnit;
 import io.landfall.engine.layout.header.PeriodAbove;
 import io.landfall.engine.layout.header.UnnamedField;
 import io.landfall.engine.layout.row.CellKind;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -48,6 +50,9 @@ final class DraftHeaders {
     private final List<FileSample.Table> tables = new ArrayList<>();
 
     private final List<HeaderHistory.File> heads = new ArrayList<>();
+
+    /** The fields in another unit, with the header of their column. */
+    private final Map<ColumnProfile, String> converted = new HashMap<>();
 
     private final Set<String> summed = new HashSet<>();
 
@@ -84,8 +89,11 @@ final class DraftHeaders {
             heads.forEach(head ->
                     head.fields().stream().filter(Field::isSummed).forEach(field -> summed.add(field.header())));
             joinAsDecided(questions.matches());
-            Map<Advice, List<Match>> doubtful = new TreeMap<>();
             boolean areRuns = FoundRun.among(files).isPresent();
+            if (!areRuns) {
+                joinUnits();
+            }
+            Map<Advice, List<Match>> doubtful = new TreeMap<>();
             for (Match match : HeaderHistory.of(heads).matches()) {
                 if (areRuns && !match.mayBeOneChannel()) {
                     continue;
@@ -103,6 +111,7 @@ final class DraftHeaders {
             }
             doubtful.forEach((advice, matches) -> joinIfConfirmed(matches, advice, questions));
         }
+        converted.forEach((column, header) -> column.convertTo(header));
         tables.forEach(table -> table.columns()
                 .forEach(column -> headers.computeIfAbsent(keyOf(column), any -> new LinkedHashMap<>())
                         .merge(column.header, 1, Integer::sum)));
@@ -257,6 +266,40 @@ final class DraftHeaders {
         return heads.get(earlier.get(0)).fields().get(match.earlier().field()).kind() == CellKind.NUMBER
                 && !match.hasSameMainWords()
                 && (last.isEmpty() || next.isEmpty() || !next.get().isAfter(last.get()));
+    }
+
+    /**
+     * Headers that differ only in a unit that can be converted are one column. It has the smallest scale, so that amounts stay exact,
+     * and otherwise the unit of the newest file. The other header is no alias, so its files ask whether to convert.
+     */
+    private void joinUnits() {
+        Map<String, ColumnProfile> byHeader = new LinkedHashMap<>();
+        IntStream.range(0, tables.size())
+                .boxed()
+                .sorted(Comparator.comparing(
+                                (Integer table) -> heads.get(table).date().orElse(LocalDate.MIN))
+                        .thenComparing(table -> heads.get(table).name())
+                        .reversed())
+                .flatMap(table -> DraftColumns.ofKind(tables.get(table).columns(), CellKind.NUMBER).stream())
+                .forEach(column -> byHeader.putIfAbsent(column.header, column));
+        Map<String, List<ColumnProfile>> byName = byHeader.values().stream()
+                .sorted(Comparator.comparingInt(
+                        column -> HeaderUnit.of(column.header).scale()))
+                .collect(Collectors.groupingBy(
+                        column -> HeaderUnit.of(column.header).key()));
+        for (List<ColumnProfile> alike : byName.values()) {
+            ColumnProfile kept = alike.get(0);
+            for (ColumnProfile other : alike) {
+                if (HeaderUnit.of(other.header).to(HeaderUnit.of(kept.header)).isPresent()
+                        && canJoin(keyOf(kept), keyOf(other))) {
+                    String gone = keyOf(other);
+                    keys.keySet().stream()
+                            .filter(column -> keyOf(column).equals(gone))
+                            .forEach(column -> converted.put(column, kept.header));
+                    merge(keyOf(kept), gone);
+                }
+            }
+        }
     }
 
     /** A match ends when a file comes that has both headers. */

@@ -57,6 +57,9 @@ final class FileSample {
     private final Map<Boolean, Optional<LocalDate>> exactDates = new HashMap<>();
     private final String series;
     private int levels;
+    /** The table whose header it has got. */
+    private Optional<FoundTable> firstPart = Optional.empty();
+
     private Optional<DateOrder> order = Optional.empty();
     private Optional<LocalDate> dateOfPath;
 
@@ -131,9 +134,24 @@ final class FileSample {
         for (int i = 0; isSame && i < assumed.size(); i++) {
             isSame = asker.ask(assumed.get(i)).equals(DraftAsker.likeliest(assumed.get(i)));
         }
-        return isSame
-                ? this
-                : new FileSample(file, charset, size, marks, asker, intoRows, Optional.empty()).inOrder(order);
+        if (isSame) {
+            return this;
+        }
+        FileSample again = new FileSample(file, charset, size, marks, asker, intoRows, Optional.empty()).inOrder(order);
+        firstPart.filter(any -> !again.hasOwnHeader()).ifPresent(again::namedLike);
+        return again;
+    }
+
+    /** Gives its only table, which has no header, that of another one with as many fields. */
+    void namedLike(FoundTable first) {
+        Table table = tables.get(0);
+        table.columns().forEach(column -> column.header = first.names().get(column.field));
+        tables.set(0, new Table(first, table.columns(), table.rows()));
+        firstPart = Optional.of(first);
+    }
+
+    boolean hasOwnHeader() {
+        return firstPart.isEmpty() && found().dialect().header().present();
     }
 
     /** The same tables with more rows, if the file has more and reads in the same way. */

@@ -84,6 +84,7 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
                     samples,
                     Comparator.comparing((FileSample file) -> file.rows() > 0)
                             .thenComparing(file -> counts.getOrDefault(spelling(file), 0))
+                            .thenComparing(FileSample::hasOwnHeader)
                             .thenComparing(file -> file.dateOfPath().isPresent()));
         }
 
@@ -162,6 +163,7 @@ public record FolderTables(List<Kind> kinds, List<Unfit> unfit, List<String> oth
             samples.stream().filter(FolderTables::isProse).forEach(file -> others.add(file.name()));
             samples.removeIf(FolderTables::isProse);
         }
+        LaterParts.name(samples);
         DraftHeaders.dropGroups(samples);
         DraftDates.settleOrder(samples);
         return new FolderTables(TableKinds.of(samples).stream().map(Kind::new).toList(), unfit, others);

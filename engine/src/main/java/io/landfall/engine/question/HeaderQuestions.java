@@ -63,6 +63,18 @@ public final class HeaderQuestions {
                 .orRefuse();
     }
 
+    /** About some rows with a value behind the last column. One answer holds for all headers. */
+    public static Question extraValues(long rows, long line, String value) {
+        Message text = Message.of("question.extra")
+                .with("count", rows)
+                .with("line", line)
+                .with("value", Decisions.shown(value));
+        return Entry.of(Kind.UNNAMED_FIELD, "extra", "rows", text)
+                .choice(Decisions.KEEP, Message.of("question.extra.keep"))
+                .choice("reject", Message.of("question.extra.reject"))
+                .orRefuse();
+    }
+
     /**
      * Which field is a column that the header does not name.
      *

@@ -155,6 +155,15 @@ public final class ValueQuestions {
         return isFactor ? question : question.withoutRecommendation();
     }
 
+    /** The same for a column of a table whose header has another unit. */
+    public static Question conversionInTable(Column column, String found, String unit) {
+        Question question = conversion(column, found, unit, false, true);
+        return question.withChoices(List.of(
+                question.choices().get(0),
+                new Question.Choice(HeaderQuestions.ABSENT, Message.of("question.other-unit.apart")),
+                Decisions.refusal()));
+    }
+
     /** About a header that names another zone than its column has. The times are not converted, so no answer is recommended. */
     public static Question zone(Column column, String declared, String found) {
         Message text = Message.of("zone.other-header")

@@ -21,11 +21,16 @@ final class ColumnRules {
     /** Result if no rule is broken. */
     static final String HOLDS = "";
 
+    /** A long holds all numbers of this length. */
+    private static final int MAX_DIGITS = 18;
+
     private final Column column;
     private final Charset charset;
     private final char decimalSeparator;
     private final Optional<SpelledValue> spelled;
     private final Optional<Conversion> conversion;
+    private final int places;
+    private final boolean hasPlaceholders;
     private final NumberParser numbers;
     private final Optional<ThousandsSeparator> thousands;
     private final Optional<NumberSymbols> symbols;
@@ -50,6 +55,8 @@ final class ColumnRules {
         this.charset = Charset.forName(dialect.charset());
         this.column = column;
         this.conversion = written.conversion();
+        this.places = conversion.map(Conversion::places).orElse(0);
+        this.hasPlaceholders = conversion.isPresent() && written.isOfRun();
         this.numbers = new NumberParser(dialect.decimalSeparator());
         this.thousands = dialect.thousandsSeparator() == CsvDialect.NONE
                 ? Optional.empty()
@@ -215,7 +222,7 @@ final class ColumnRules {
             if (!numbers.parseDouble(bytes, start, length)) {
                 return "type";
             }
-            if (conversion.isPresent() && Recording.PLACEHOLDERS.contains(numbers.doubleResult())) {
+            if (hasPlaceholders && Recording.PLACEHOLDERS.contains(numbers.doubleResult())) {
                 vector.markMissing(row); // converted, it would pass for a reading
                 return column.required() ? "required" : HOLDS;
             }
@@ -244,8 +251,10 @@ final class ColumnRules {
             value = parser.result();
         } else {
             boolean parsed = type instanceof ColumnType.Decimal decimal
-                    ? numbers.parseDecimal(bytes, start, length, decimal.precision(), decimal.scale())
-                    : numbers.parseLong(bytes, start, length);
+                    ? numbers.parseDecimal(bytes, start, length, decimal.precision(), decimal.scale() + places)
+                    : places > 0
+                            ? numbers.parseDecimal(bytes, start, length, MAX_DIGITS, places)
+                            : numbers.parseLong(bytes, start, length);
             if (!parsed) {
                 return "type";
             }

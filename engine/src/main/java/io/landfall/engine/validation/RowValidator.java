@@ -83,7 +83,7 @@ public final class RowValidator {
         this(
                 dialect,
                 columns.stream()
-                        .map(column -> new WrittenColumn(column, dialect, Optional.empty()))
+                        .map(column -> new WrittenColumn(column, dialect, Optional.empty(), false))
                         .toList(),
                 new UniqueKeys(columns, keys),
                 List.of(),

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Percent;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.reading.Conversion;
 import io.landfall.contract.reading.Spelling;
 import io.landfall.format.value.TimeTypes;
@@ -21,8 +22,10 @@ import java.util.stream.Stream;
  * A column as one file writes it: format and dialect are those of most of its values, so that the fast parsers read them.
  *
  * @param spelling for the other values; empty if only what is declared is read
+ * @param isOfRun whether it is a converted channel of a recording
  */
-public record WrittenColumn(Column column, CsvDialect dialect, Optional<Spelling> spelling) {
+public record WrittenColumn(Column column, CsvDialect dialect, Optional<Spelling> spelling, boolean isOfRun) {
+
     static WrittenColumn of(DatasetContract contract, Column column, CsvDialect dialect, Optional<Spelling> spelling) {
         // A name may have letters that the charset of the file lacks.
         CsvDialect file = column.fromName().isPresent() ? dialect.in("UTF-8") : dialect;
@@ -49,7 +52,9 @@ public record WrittenColumn(Column column, CsvDialect dialect, Optional<Spelling
                         decimal == file.thousandsSeparator() ? CsvDialect.NONE : file.thousandsSeparator(),
                         symbols,
                         missing),
-                spelling);
+                spelling,
+                spelling.flatMap(Spelling::conversion).isPresent()
+                        && Recording.of(contract).isPresent());
     }
 
     Optional<Conversion> conversion() {

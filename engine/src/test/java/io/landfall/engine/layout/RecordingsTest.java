@@ -1,6 +1,7 @@
 package io.landfall.engine.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
@@ -38,8 +39,8 @@ class RecordingsTest {
         assertThat(draft(text).columns())
                 .map(column -> column.unit().orElse(""))
                 .containsExactly("s", "bar", "V", "");
-        assertThat(Reading.of(draft(text), text.replace("bar", "psi")).notes())
-                .anyMatch(note -> note.contains("Inlet (psi)"));
+        assertThatThrownBy(() -> Reading.of(draft(text), text.replace("bar", "psi")))
+                .hasMessageContaining("'Inlet (bar)' in psi");
     }
 
     @Test

@@ -122,7 +122,10 @@ public final class ColumnMatch {
         decisions.watcher().see(frame.names(), frame.below(), columnOfField);
         noteOtherSpellings();
         followRemarks();
-        units.match(missing(), unknown(), columnOfField);
+        if (units.isRun()
+                || (DoubtPolicy.of(contract).grows() && !decisions.isAnswered(idOfAll(frame)) && !hasSingleAnswers())) {
+            units.match(missing(), unknown(), columnOfField);
+        }
         boolean isOtherTable = !missing().isEmpty() && !unknown().isEmpty() && !findNewNames();
         List<Column> absent = missing().stream().map(contract.columns()::get).toList();
         List<Message> unknown = unknown().stream().map(this::called).toList();
@@ -198,8 +201,10 @@ public final class ColumnMatch {
         if ((open > MAX_QUESTIONS && !isOneQuestion) || found == 0 || (open - similar > 2 * found && !sharesChannels)) {
             return refuse();
         }
-        if (!isOneQuestion || (named.isEmpty() && !changes.isRun())) {
+        if (!isOneQuestion) {
             askForEach(missing, changes, false);
+        } else if (named.isEmpty() && !changes.isRun()) {
+            askForEach(missing.stream().filter(changes::mayBeRenamed).toList(), changes, false);
         } else if (missing.stream().anyMatch(changes::mayBeRenamed)) {
             String value = decisions.decide(changes.question(frame.scope()));
             if (value.equals(ColumnChoices.EACH_ALONE)) {

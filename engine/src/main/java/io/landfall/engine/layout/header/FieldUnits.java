@@ -13,6 +13,7 @@ import io.landfall.contract.reading.Spelling;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.row.Frame;
 import io.landfall.engine.layout.row.HeaderKey;
+import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.engine.question.ValueQuestions;
 import io.landfall.format.source.UnreadableFileException;
 import java.util.HashMap;
@@ -21,31 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Asks about the fields of a table that have another unit than their columns. The channels of a run can be converted. */
+/** Asks about the fields of a table that have another unit than their columns. Their numbers can be converted. */
 public final class FieldUnits {
-    /** {@code U/mV}, {@code alt_ft}. */
-    private static final Pattern SUFFIX = Pattern.compile("(.+?)(?:/(.+)|[_ ]([^_ ]+))");
-
     private final DatasetContract contract;
     private final Frame frame;
     private final Decisions decisions;
     private final boolean isRun;
     private final Map<String, Conversion> conversions = new HashMap<>();
     private final Set<Integer> otherChannels = new HashSet<>();
-
-    /** A header's name as a key, and what may be its unit. */
-    private record Heading(String name, String unit) {
-        static Heading of(String header) {
-            Matcher suffix = SUFFIX.matcher(header);
-            return FormulaNames.unitIn(header).isEmpty() && suffix.matches()
-                    ? new Heading(HeaderKey.of(suffix.group(1)), header.substring(suffix.end(1) + 1))
-                    : new Heading(HeaderKey.of(FormulaNames.withoutUnit(header)), FormulaNames.unitIn(header));
-        }
-    }
 
     FieldUnits(DatasetContract contract, Frame frame, Decisions decisions) {
         this.contract = contract;
@@ -58,14 +44,16 @@ public final class FieldUnits {
     void match(List<Integer> missing, List<Integer> unknown, int[] columnOfField) throws UnreadableFileException {
         Map<String, List<Integer>> fields = unknown.stream()
                 .collect(Collectors.groupingBy(
-                        field -> Heading.of(frame.names().get(field)).name()));
+                        field -> HeaderUnit.of(frame.names().get(field)).key()));
         for (int index : missing) {
             Column column = contract.columns().get(index);
-            Heading own = Heading.of(column.source());
-            String name = own.unit().equalsIgnoreCase(unitOf(column)) ? own.name() : HeaderKey.of(column.source());
+            HeaderUnit own = HeaderUnit.of(column.source());
+            String name =
+                    !isRun || own.unit().equalsIgnoreCase(unitOf(column)) ? own.key() : HeaderKey.of(column.source());
             for (int field : fields.getOrDefault(name, List.of())) {
+                HeaderUnit found = HeaderUnit.of(frame.names().get(field));
                 if (columnOfField[field] < 0
-                        && offers(column, Heading.of(frame.names().get(field)).unit(), false)) {
+                        && (isRun ? offers(column, found.unit(), false) : offersInTable(column, found))) {
                     if (isConverted(column)) {
                         columnOfField[field] = index;
                         break;
@@ -74,6 +62,10 @@ public final class FieldUnits {
                 }
             }
         }
+    }
+
+    boolean isRun() {
+        return isRun;
     }
 
     /** Whether {@link #match} was answered that a field is another channel. As a new name, it would be stored unconverted. */
@@ -112,6 +104,22 @@ public final class FieldUnits {
                 conversion.get().offset().signum() == 0);
         String unconverted = question.choices().get(1).value();
         if (decisions.decide(question, unconverted).equals(ValueQuestions.CONVERT)) {
+            conversions.put(column.name(), conversion.get());
+        }
+        return true;
+    }
+
+    /** The same outside of recordings. Integers and decimals take only what moves the decimal point to the right. */
+    private boolean offersInTable(Column column, HeaderUnit found) throws UnreadableFileException {
+        HeaderUnit own = HeaderUnit.of(column.source());
+        Optional<Conversion> conversion = found.to(own)
+                .filter(factor -> column.type() instanceof ColumnType.Float64
+                        || (column.type().isNumber() && factor.places() > 0));
+        if (conversion.isEmpty()) {
+            return false;
+        }
+        Question question = ValueQuestions.conversionInTable(column, found.unit(), own.unit());
+        if (decisions.decide(question, HeaderQuestions.ABSENT).equals(ValueQuestions.CONVERT)) {
             conversions.put(column.name(), conversion.get());
         }
         return true;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Compares headers word by word. */
@@ -17,6 +18,9 @@ final class SimilarHeader {
 
     /** These units change what a number means. */
     private static final Pattern SCALE = Pattern.compile("(?iu)%|k|m|mn|bn|tsd|mio|тыс|млн|млрд");
+
+    private static final Pattern PER_NUMBER =
+            Pattern.compile("(?iu)(?<!\\p{L})(?:per|pro|je|на)[\\h_]?(1(?:[.,\\h]?0){1,9})(?!\\d)");
 
     private static final int MIN_STEM = 4;
     private static final int MIN_ABBREVIATION = 3;
@@ -30,6 +34,11 @@ final class SimilarHeader {
 
     private final List<String> numbers;
     private final List<String> units;
+    private final HeaderUnit stated;
+
+    /** 100 for a percentage, 1000 for "per 1,000", and so on; empty for other numbers. */
+    private final String base;
+
     private final String key;
     private final boolean isPeriod;
 
@@ -55,13 +64,23 @@ final class SimilarHeader {
                         Vocabulary.isUnit(word) || !Vocabulary.currency(word).isEmpty())
                 .map(word -> Vocabulary.currency(word).isEmpty() ? HeaderKey.of(word) : Vocabulary.currency(word))
                 .toList();
+        stated = HeaderUnit.of(header);
+        Matcher per = PER_NUMBER.matcher(header);
+        base = per.find()
+                ? per.group(1).replaceAll("\\D", "")
+                : header.contains("%") ? "100" : header.contains("‰") ? "1000" : "";
         key = HeaderKey.of(header);
         isPeriod = Periods.isPeriod(header);
     }
 
     /** Whether the two name other periods, numbers or units, so that they are two columns whatever their values. */
     boolean contradicts(SimilarHeader other) {
-        return isPeriod || other.isPeriod || differ(numbers, other.numbers) || differ(units, other.units);
+        return isPeriod
+                || other.isPeriod
+                || differ(numbers, other.numbers)
+                || differ(units, other.units)
+                || stated.differsFrom(other.stated)
+                || (!base.isEmpty() && !other.base.isEmpty() && !base.equals(other.base));
     }
 
     private static boolean differ(List<String> some, List<String> others) {

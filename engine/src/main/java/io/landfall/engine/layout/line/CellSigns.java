@@ -81,6 +81,9 @@ final class CellSigns {
         int first = firstFilled(row);
         String text = row.text(first);
         line.depth = row.marks().outline() + row.marks().indent() + RowLabels.indent(row, first);
+        line.hasOneSpace = line.depth == 1
+                && !row.isOfSheet()
+                && Row.isSpace(row.cells().get(first).charAt(0));
         line.namesPart = RowLabels.namesPart(text);
         line.beginsInLowerCase = !text.isEmpty() && (Character.isLowerCase(text.charAt(0)) || text.charAt(0) == '(');
         line.set(Sign.BOLD, row.marks().bold());

@@ -34,6 +34,9 @@ final class Line {
     /** Its level in the outline, and its indent. */
     int depth;
 
+    /** Whether its only indent is one space in a text, which may be a typing error. */
+    boolean hasOneSpace;
+
     /** Whether it begins with "of which". */
     boolean namesPart;
 

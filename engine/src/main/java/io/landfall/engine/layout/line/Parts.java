@@ -22,6 +22,9 @@ record Parts(List<Line> lines, boolean areRates) {
     /** Fewer numbers exceed those below them by chance. */
     private static final int MIN_EXCEEDING = 6;
 
+    /** In a list sorted by size, each row exceeds the next. Single lines with one space are no parts if they are so rare. */
+    private static final int LINES_PER_TYPO = 20;
+
     static Parts in(Body body) {
         List<Line> lines = body.lines;
         List<Line> named = new ArrayList<>();
@@ -47,7 +50,10 @@ record Parts(List<Line> lines, boolean areRates) {
             }
         }
         boolean hasOutline = lines.stream().anyMatch(line -> line.has(Sign.OUTLINED) && line.has(Sign.PARENT));
-        if (hasOutline || (exceeding > 1 && exceeding * body.figures.columns() >= MIN_EXCEEDING)) {
+        boolean areMistyped = indented.size() == exceeding
+                && LINES_PER_TYPO * exceeding < lines.size()
+                && indented.stream().allMatch(line -> line.hasOneSpace);
+        if (hasOutline || (!areMistyped && exceeding > 1 && exceeding * body.figures.columns() >= MIN_EXCEEDING)) {
             named.addAll(indented);
             named.sort((one, other) -> one.index - other.index);
             votes -= exceeding;

@@ -5,10 +5,12 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Decides whether records with fewer or more fields than the header are the writer's habit, or damaged. */
 public final class RowLengths {
@@ -17,6 +19,7 @@ public final class RowLengths {
     private final int required;
     private final Map<Integer, Long> shorter = new HashMap<>();
     private final CutValue end = new CutValue();
+    private final ExtraValues extra;
     private final boolean hasMargin;
     private boolean fullRowsFillMargin;
     private boolean shortRowsFillMargin;
@@ -29,6 +32,7 @@ public final class RowLengths {
 
     public RowLengths(Frame frame, RowShape shape, int[] columnOfField, List<Column> columns) {
         this.shape = shape;
+        this.extra = new ExtraValues(shape);
         this.hasMargin = !frame.header().isEmpty() && frame.names().indexOf("") == 0;
         int lastNamed = 0;
         int lastRequired = 1;
@@ -48,6 +52,7 @@ public final class RowLengths {
     public void add(Row row) {
         rows++;
         last = row;
+        extra.add(row);
         if (hasMargin && !row.isOfSheet()) {
             hasFullRows |= row.size() >= named;
             fullRowsFillMargin |= row.size() >= named && !row.isBlank(0);
@@ -84,7 +89,8 @@ public final class RowLengths {
      * @param isLenient whether single rows may have empty fields beyond the last column
      * @param sampled whether only the first and last rows were added
      */
-    public Fields fields(int[] columnOfField, Decisions decisions, boolean isLenient, boolean sampled) {
+    public Fields fields(int[] columnOfField, Decisions decisions, boolean isLenient, boolean sampled)
+            throws UnreadableFileException {
         if (last.size() >= named) {
             end.note(last, decisions);
         }
@@ -103,12 +109,19 @@ public final class RowLengths {
         if (isHabit) {
             decisions.note(Message.of("reading.short-lines").with("count", count));
         }
+        // The extra value is a field without a column, which the other rows leave out.
+        boolean hasExtra = isLenient && !sampled && !areShifted() && extra.areLeftOut(decisions);
+        int[] all = hasExtra
+                ? IntStream.concat(IntStream.of(columnOfField), IntStream.of(-1))
+                        .toArray()
+                : columnOfField;
+        int width = shape.width() + (hasExtra ? 1 : 0);
         return new Fields(
-                shape.width(),
-                Fields.of(columnOfField).columns(),
+                width,
+                Fields.of(all).columns(),
                 Map.of(),
-                shape.width() - (isHabit ? Collections.min(shorter.keySet()) : named),
+                width - (isHabit ? Collections.min(shorter.keySet()) : named),
                 isHabit && isCut ? last.line() : 0,
-                isUsual || isAllowed);
+                isUsual || isAllowed || hasExtra);
     }
 }
