@@ -35,7 +35,7 @@ public record HeaderUnit(String name, String unit) {
         if (!FormulaNames.unitIn(header).isEmpty() || !suffix.matches()) {
             return new HeaderUnit(FormulaNames.withoutUnit(header), FormulaNames.unitIn(header));
         }
-        // The scale stands before the last word, as in "Amount thousand USD".
+        // A scale belongs to the unit behind it, as in "Amount thousand USD".
         Matcher before = SUFFIX.matcher(suffix.group(1));
         boolean hasScale = before.matches() && new HeaderUnit("", before.group().substring(before.end(1))).scale() > 0;
         int start = (hasScale ? before.end(1) : suffix.end(1)) + 1;
