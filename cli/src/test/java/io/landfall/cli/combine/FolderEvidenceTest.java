@@ -145,6 +145,24 @@ class FolderEvidenceTest {
         assertThat(result().lines()).hasSize(61);
     }
 
+    @Test
+    void theSenderOfANameIsTheLastColumn() throws IOException {
+        for (String shop : List.of("harbour", "station")) {
+            for (int month = 1; month <= 3; month++) {
+                files++;
+                write(
+                        shop + "_2026-0" + month,
+                        "Day,Amount\n2026-0" + month + "-05," + files + ".50\n2026-0" + month + "-06," + files
+                                + "7.25\n");
+            }
+        }
+
+        combine();
+
+        assertThat(result().lines())
+                .contains("Day,Amount,_file,_line,_sender", "2026-01-05,4.50,station_2026-01.csv,2,station");
+    }
+
     private static BigDecimal total(JsonNode json, String header) {
         return json.get("columns")
                 .valueStream()

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.table.RowWriter;
 import io.landfall.contract.ledger.Part;
+import io.landfall.contract.sender.Senders;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.rows.OrderedRows;
@@ -43,6 +44,7 @@ public final class JoinParts implements JoinedRows {
 
     private final Hdfs hdfs;
     private final RowShape shape;
+    private final Senders senders;
     private final boolean hasSql;
     private final Map<String, CountingFile> files = new LinkedHashMap<>();
     private final Set<String> paths = new LinkedHashSet<>();
@@ -53,6 +55,7 @@ public final class JoinParts implements JoinedRows {
     /** Rows are in the order of these files, except that those of a shared part stay together in Parquet. */
     public JoinParts(Hdfs hdfs, DatasetContract contract, List<CountingFile> counting) throws IOException {
         this.hdfs = hdfs;
+        this.senders = contract.senders();
         this.shape = new RowShape(new Rules(contract));
         this.hasSql = contract.sql().isPresent();
         for (CountingFile file : counting) {
@@ -68,9 +71,15 @@ public final class JoinParts implements JoinedRows {
         this.columns = JoinedColumn.of(
                 contract,
                 stored,
-                counting.stream().anyMatch(file -> file.lines().hasSheets()));
+                counting.stream().anyMatch(file -> file.lines().hasSheets()),
+                senders.columns().isEmpty()
+                        && counting.stream().map(this::sender).distinct().count() > 1);
         this.schema = new MessageType(
                 "rows", columns.stream().<Type>map(JoinedColumn::type).toList());
+    }
+
+    private String sender(CountingFile file) {
+        return senders.nameOf(file.version().sender());
     }
 
     @Override
@@ -85,11 +94,16 @@ public final class JoinParts implements JoinedRows {
                 hdfs, shape, all.stream().map(CountingFile::entry).toList(), Part.Kind.CURATED, MEMORY);
         Map<String, PrimitiveType> types = JoinedColumn.types(columns);
         boolean hasSheets = types.containsKey(JoinedColumn.SHEET);
+        boolean hasSenders = types.containsKey(JoinedColumn.SENDER);
         long[] count = new long[1];
         for (int i = 0; i < all.size(); i++) {
             CountingFile file = all.get(i);
+            String sender = sender(file);
             rows.read(i, RowSet.ALL.minus(file.ended()), types, (number, values) -> {
                 int last = values.length - 1;
+                if (hasSenders) {
+                    values[last--] = sender;
+                }
                 values[last--] = file.lines().line(number);
                 if (hasSheets) {
                     values[last--] = file.lines().sheet(number);
@@ -172,6 +186,11 @@ public final class JoinParts implements JoinedRows {
                     case JoinedColumn.FILE -> encode(writer, column, origins::writeFiles);
                     case JoinedColumn.SHEET -> encode(writer, column, origins::writeSheets);
                     case JoinedColumn.LINE -> encode(writer, column, origins::writeLines);
+                    case JoinedColumn.SENDER ->
+                        encode(
+                                writer,
+                                column,
+                                (target, pages) -> origins.writeOfFiles(target, pages, JoinParts.this::sender));
                     default -> write(writer, column, Optional.ofNullable(chunks.get(column.name())), rows);
                 }
             }

@@ -31,6 +31,7 @@ public record JoinedColumn(String name, PrimitiveType type) {
     public static final String FILE = "_file";
     public static final String SHEET = "_sheet";
     public static final String LINE = "_line";
+    public static final String SENDER = "_sender";
 
     /** Its name for people. No two columns have the same, whatever the case. */
     public String header() {
@@ -48,7 +49,8 @@ public record JoinedColumn(String name, PrimitiveType type) {
     }
 
     /** The columns of some parts: those that the contract declares, what its SQL derives, and where each row came from. */
-    static List<JoinedColumn> of(DatasetContract contract, Collection<MessageType> parts, boolean hasSheets) {
+    static List<JoinedColumn> of(
+            DatasetContract contract, Collection<MessageType> parts, boolean hasSheets, boolean hasSenders) {
         Set<String> names = new LinkedHashSet<>();
         if (contract.sql().isEmpty() || parts.isEmpty()) {
             contract.columns().forEach(column -> names.add(column.name()));
@@ -57,6 +59,9 @@ public record JoinedColumn(String name, PrimitiveType type) {
             names.removeIf(name -> name.startsWith("_"));
         }
         Set<String> taken = new HashSet<>(Set.of(FILE, SHEET, LINE));
+        if (hasSenders) {
+            taken.add(SENDER);
+        }
         List<JoinedColumn> columns = new ArrayList<>();
         for (String name : names) {
             String title =
@@ -73,6 +78,9 @@ public record JoinedColumn(String name, PrimitiveType type) {
         }
         columns.add(
                 new JoinedColumn(LINE, Types.required(PrimitiveTypeName.INT64).named(LINE)));
+        if (hasSenders) {
+            columns.add(new JoinedColumn(SENDER, text(SENDER)));
+        }
         return columns;
     }
 

@@ -51,7 +51,13 @@ final class RowOrigins {
     }
 
     void writeFiles(ColumnDescriptor column, PageWriter pages) throws IOException {
-        writeTexts(column, pages, run -> run.file().version().name());
+        writeOfFiles(column, pages, file -> file.version().name());
+    }
+
+    /** Writes one text for all rows of each file. */
+    void writeOfFiles(ColumnDescriptor column, PageWriter pages, Function<CountingFile, String> text)
+            throws IOException {
+        writeTexts(column, pages, run -> text.apply(run.file()));
     }
 
     void writeSheets(ColumnDescriptor column, PageWriter pages) throws IOException {
