@@ -73,6 +73,16 @@ public final class Audit {
     /** Audits a table. */
     public void add(AuditedTable table) throws IOException {
         TableAudit audit = new TableAudit(table);
+        tables.stream()
+                .filter(earlier -> earlier.table.entry() == table.entry() && audit.hasTotalOf(earlier))
+                .findFirst()
+                .ifPresent(earlier -> report(
+                        table.entry(),
+                        table.sheet(),
+                        new Finding(
+                                Finding.Kind.TWICE,
+                                List.of(),
+                                Message.of("audit.same-total").with("sheet", Cells.shown(earlier.table.sheet())))));
         tables.add(audit);
         Source source = new Source(table.entry(), table.sheet(), table.columns().fields(), audit::value);
         checks.addAll(checksOfRows(table.columns(), !audit.tally.sums().isEmpty()));

@@ -2,6 +2,7 @@ package io.landfall.audit;
 
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
+import io.landfall.format.value.Rounding;
 import io.landfall.format.value.TotalLabel;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -95,7 +96,7 @@ final class OtherSheet {
                                 });
     }
 
-    /** For each field of the table its cell in this sheet, or -1, if the line has nearly all of the names. */
+    /** For each field of the table its cell in this sheet, or -1, if the line has two in three of the names. */
     private Optional<int[]> header(Row row) {
         List<Field> fields = read.table.columns().fields();
         List<String> keys = row.cells().stream().map(Cells::key).collect(Collectors.toCollection(ArrayList::new));
@@ -109,8 +110,8 @@ final class OtherSheet {
         }
         long found = IntStream.of(places).filter(place -> place >= 0).count();
         boolean isSame = found > 1
-                && 5 * found
-                        >= 4
+                && 3 * found
+                        >= 2
                                 * fields.stream()
                                         .filter(field -> !field.name().isEmpty())
                                         .count();
@@ -201,8 +202,21 @@ final class OtherSheet {
         return fieldOfCell.orElseThrow()[field];
     }
 
-    /** A selection of rows may have sums of its own. */
+    /** A selection of rows may have sums of its own, and a summary has the total of the rows that were read. */
     boolean isLost() {
-        return !lost.isEmpty() && 4L * lost.size() > others;
+        return !lost.isEmpty()
+                && 4L * lost.size() > others
+                && IntStream.of(read.rows.figureFields).noneMatch(this::hasSameTotal);
+    }
+
+    private boolean hasSameTotal(int field) {
+        double total = cellOf(field) < 0
+                ? 0
+                : lost.stream()
+                        .flatMap(row -> Cells.value(row, cellOf(field), ".").stream())
+                        .mapToDouble(BigDecimal::doubleValue)
+                        .sum();
+        return Rounding.areSameTotal(
+                total, read.total(read.table.columns().fields().get(field)), read.rows.count());
     }
 }

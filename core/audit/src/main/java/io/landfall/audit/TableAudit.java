@@ -5,9 +5,11 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
+import io.landfall.format.value.Rounding;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -158,6 +160,26 @@ final class TableAudit {
             }
         }
         rejected.clear();
+    }
+
+    /** Whether it has other rows than a table on another sheet, and yet the same total of an amount. */
+    boolean hasTotalOf(TableAudit other) {
+        return rows.count() != other.rows.count()
+                && !table.sheet().equals(other.table.sheet())
+                && fields.stream()
+                        .filter(field -> field.amount() >= 0)
+                        .anyMatch(field -> Rounding.areSameTotal(
+                                total(field), other.total(field), Math.max(rows.count(), other.rows.count())));
+    }
+
+    /** The sum of a field in all rows; 0 if the table lacks it. */
+    double total(Field field) {
+        return IntStream.range(0, rows.figureFields.length)
+                .filter(column -> fields.get(rows.figureFields[column]).equals(field))
+                .mapToObj(column -> Arrays.stream(rows.figures()[column], 0, rows.slots()))
+                .flatMapToDouble(figures -> figures)
+                .filter(Double::isFinite)
+                .sum();
     }
 
     Optional<BigDecimal> value(Row row, int field) {

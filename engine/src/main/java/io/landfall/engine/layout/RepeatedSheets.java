@@ -4,10 +4,14 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.reading.Table;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.format.value.Periods;
+import io.landfall.format.value.Rounding;
 import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.WrittenNumber;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -22,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Finds the sheets that would count rows twice: a copy of an earlier one, a selection from another, and a summary of the others. */
+/** Finds the sheets that would count rows twice: a copy of an earlier one, a selection from another, and a summary of one or all others. */
 final class RepeatedSheets {
 
     /** Smaller sums are equal by chance. */
@@ -59,6 +63,15 @@ final class RepeatedSheets {
                     && !(isOfPeriod() && other.isOfPeriod());
         }
 
+        /** Whether it has the total of a longer sheet, as sales by group have that of sales by item. Each row may be rounded. */
+        boolean isBreakdownOf(Content other) {
+            return rows.length < other.rows.length
+                    && !(isOfPeriod() && other.isOfPeriod())
+                    && sums.entrySet().stream()
+                            .anyMatch(sum -> Rounding.areSameTotal(
+                                    sum.getValue(), other.sums.getOrDefault(sum.getKey(), 0.0), other.rows.length));
+        }
+
         /** The sorted hashes of its rows in some columns. */
         int[] rowsIn(BitSet columns) throws IOException {
             IntStream.Builder hashes = IntStream.builder();
@@ -90,9 +103,8 @@ final class RepeatedSheets {
                 if (!filled.get(column) && !row.isBlank(column)) {
                     filled.set(column);
                 }
-                if (row.type(column) == CellType.NUMBER
-                        && columns.get(column).type().isNumber()) {
-                    sums.merge(column, Double.valueOf(row.text(column)), Double::sum);
+                if (!row.isBlank(column) && columns.get(column).type().isNumber()) {
+                    sums.merge(column, number(row, column), Double::sum);
                 }
             }
             return true;
@@ -100,6 +112,16 @@ final class RepeatedSheets {
         if (hash[0] != 0) {
             contents.add(new Content(sheet, hash[0], rows.build().sorted().toArray(), sums, filled, grid));
         }
+    }
+
+    /** Some programs write amounts as texts. */
+    private static double number(Row row, int column) {
+        return row.type(column) == CellType.NUMBER
+                ? Double.parseDouble(row.text(column))
+                : WrittenNumber.of(row.text(column))
+                        .flatMap(number -> number.value("."))
+                        .map(BigDecimal::doubleValue)
+                        .orElse(0.0);
     }
 
     /** For each sheet whose rows are all on another, that one. A summary that consists of its selections is left to {@link #find}. */
@@ -167,8 +189,13 @@ final class RepeatedSheets {
         if (found.size() == contents.size()) {
             found.clear();
         }
+        List<Content> longest = longestFirst().stream()
+                .filter(content -> !found.contains(content.sheet()))
+                .limit(MAX_SEARCHED)
+                .toList();
         for (Content content : contents) {
-            if (!found.contains(content.sheet()) && !seen.add(content.hash())) {
+            if (!found.contains(content.sheet())
+                    && (!seen.add(content.hash()) || longest.stream().anyMatch(content::isBreakdownOf))) {
                 found.add(content.sheet());
             }
         }

@@ -58,6 +58,41 @@ class RelatedSheetsTest {
                 .containsExactly("Ann|red|Ely|7|410", "Ann|red|Rye|3|125", "Bob|blue|Ayr|12|370", "Bob|grey|Wye|5|88");
     }
 
+    private static final DatasetContract SALES = Reading.contract(
+            "{name: name, logicalType: string}, {name: amount, logicalType: number}",
+            "format: xlsx",
+            "reading: ask",
+            "series: additions",
+            "overview: {sums: [amount]}");
+
+    /** The items have 4,492.76. */
+    private static byte[] sales(String drinks) throws IOException {
+        return new WrittenBook()
+                .sheet("First")
+                .row("name", "amount")
+                .row("Meals", "$3,759.40")
+                .row("Drinks", drinks)
+                .sheet("Second")
+                .row("name", "amount")
+                .row("Soup", "$1,707.45")
+                .row("Pie", "$2,051.95")
+                .row("Tea", "$268.45")
+                .row("Cider", "$464.91")
+                .xlsx();
+    }
+
+    @Test
+    void asksAboutASheetWithTheTotalOfALongerOneAndWarnsIfItIsKept() throws IOException {
+        byte[] rounded = sales("$733.35");
+        Question question = Reading.question(SALES, rounded);
+        Reading both = Reading.of(SALES, rounded, Map.of(question.id(), Decisions.KEEP));
+
+        assertThat(question.text().english()).contains("'First' seems to repeat or add up");
+        assertThat(Reading.recommended(SALES, rounded).rows()).hasSize(4);
+        assertThat(both.notes()).anyMatch(note -> note.contains("the same total as those of sheet 'First'"));
+        assertThat(Reading.of(SALES, sales("$733.95"), Map.of()).rows()).hasSize(6);
+    }
+
     @Test
     void aSheetWithARowOfItsOwnIsNoExtract() throws IOException {
         assertThat(Reading.question(TRIPS, trips(6)).text().english())

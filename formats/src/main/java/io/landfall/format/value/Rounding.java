@@ -35,4 +35,10 @@ public final class Rounding {
         }
         return cents == 0 ? 0 : Math.log10((double) cents);
     }
+
+    /** Whether two sums of at most so many rounded amounts are the same total, with more digits than chance or a round budget explains. */
+    public static boolean areSameTotal(double one, double other, long rows) {
+        double off = Math.abs(one - other);
+        return off <= 0.01 * Math.sqrt((double) rows) && digits(one) - Math.log10(Math.max(1, 100 * off)) >= 5;
+    }
 }
