@@ -181,6 +181,33 @@ class OneTotalTest {
     }
 
     @Test
+    void takesEachSendersLastValueOfEachYear() throws Exception {
+        start("", "yearToDate: [amount]");
+        store("North", "2025-11-30T12:00", "", "('Tea', 900, 1)");
+        store("North", "2025-12-31T12:00", "", "('Tea', 1000, 1)");
+        store("North", "2026-01-31T12:00", "", "('Tea', 70, 1)");
+        store("North", "2026-02-28T12:00", "", "('Tea', 200, 1)");
+        store("South", "2026-01-31T12:00", "", "('Tea', 30, 1)");
+
+        assertThat(overview()).contains("Amount (last value of each year) , all periods 1,230 3 rows");
+        assertThat(totals("")).contains("Total 3 1,230");
+    }
+
+    @Test
+    void offersWhatMayBeAnAmountIfNoColumnHasATotal() throws Exception {
+        start("", "sums: []");
+        store("North", "2026-01-31T12:00", "", "('Tea', 70, 1), ('Jam', 5, 2)");
+        String address = Offices.PAGE + "/overview?total=amount";
+        overview();
+        offices.ask("GET", address, "");
+        offices.look();
+
+        assertThat(offices.ask("GET", address, "").body())
+                .contains("<option value=\"amount\"", "This is only the sum of")
+                .doesNotContain("<option value=\"price\"");
+    }
+
+    @Test
     void takesEachSendersLastValue() throws Exception {
         start("", "last: [amount]");
         Version north = store("North", "2026-02-09T12:00", "", "('Jam', 100, 1), ('Tea', 30, 1)");

@@ -119,6 +119,18 @@ class OneTotalTest {
     }
 
     @Test
+    void aYearToDateAddsTheLastValuesOfItsYears() throws IOException {
+        store("sums: [], yearToDate: [quantity]", "");
+        history.accept("5.csv", 1, "North", "2025-11-30T12:00", "'kg', 300, 1");
+        history.accept("6.csv", 1, "North", "2025-12-31T12:00", "'kg', 400, 1");
+
+        // North has 400 and 30, and South 20.
+        assertThat(built(List.of("_month"), QUANTITY)).contains("All together|450");
+        assertThat(document("table-summary"))
+                .anyMatch(line -> line.startsWith("Quantity (last value of each year)|7|450|"));
+    }
+
+    @Test
     void aFormIsAddedLineByLine() throws IOException {
         history.apply(
                 TestHistory.CONTRACT.replace("booked, category: item", "booked, sums: [quantity], last: [price]")

@@ -93,7 +93,11 @@ public final class EditorForm {
                 .filter(balance -> !values.of(balance).isUnset())
                 .map(balance -> texts.get("proposal.balance." + balance.word(), words(balance)));
         List<String> sums = values.contract().overview().sums();
-        return Stream.concat(sums.isEmpty() ? Stream.empty() : Stream.of(titles(sums)), balances)
+        List<String> yearly = values.contract().overview().summaries().yearToDate();
+        Stream<String> others = yearly.isEmpty()
+                ? balances
+                : Stream.concat(balances, Stream.of(texts.get("proposal.balance.year-to-date", titles(yearly))));
+        return Stream.concat(sums.isEmpty() ? Stream.empty() : Stream.of(titles(sums)), others)
                 .collect(Collectors.joining("; "));
     }
 

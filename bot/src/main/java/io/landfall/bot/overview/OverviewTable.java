@@ -14,6 +14,7 @@ import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.draft.AmountHeaders;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -151,10 +152,12 @@ public record OverviewTable(
                 .orElse(texts.get("overview.row-count"));
     }
 
-    /** The columns that have a total, in the contract's order. */
+    /** The columns that have a total, or else those that may be amounts, in the contract's order. */
     public List<Column> numbers() {
-        List<String> names =
-                TotalRules.of(contract).measures().stream().map(Measure::column).toList();
+        List<String> names = Stream.concat(
+                        TotalRules.of(contract).measures().stream().map(Measure::column),
+                        AmountHeaders.candidates(contract).stream())
+                .toList();
         return contract.columns().stream()
                 .filter(one -> names.contains(one.name()))
                 .toList();

@@ -88,8 +88,12 @@ public final class RowTotals {
             inputs.add(input(Measure.Summary.FIRST, order));
             inputs.add(input(Measure.Summary.LAST, order));
         }
-        PartQuery query =
-                new PartQuery(List.of("_file", unit(), "date_trunc('" + period.name() + "', " + dated + ")"), inputs);
+        List<String> keys =
+                new ArrayList<>(List.of("_file", unit(), "date_trunc('" + period.name() + "', " + dated + ")"));
+        if (measure.isYearToDate()) {
+            keys.add("extract(year FROM " + dated + ")"); // a week may have days of two years
+        }
+        PartQuery query = new PartQuery(keys, inputs);
         String sql = WITH_FILES.formatted(query.sql(table.name() + " WHERE " + condition));
         return new Summed(
                 rules, measure, units, refusal, table.queries().rows(sql, row -> cell(query, row), Senders.PARAMETER));

@@ -132,6 +132,10 @@ public final class Summed {
     /** How it was added up, unless that is plain. */
     public List<Message> hints() {
         List<Message> hints = new ArrayList<>(refusal.stream().toList());
+        if (hasSums() && rules.measures().isEmpty()) {
+            hints.add(Message.of("totals.unchosen")
+                    .with("column", rules.contract().titleOf(measure.column())));
+        }
         if (rules.isSnapshots()) {
             hints.add(Message.of("totals.snapshots"));
         }

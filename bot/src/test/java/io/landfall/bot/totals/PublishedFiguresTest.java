@@ -327,6 +327,17 @@ class PublishedFiguresTest {
     }
 
     @Test
+    void aYearToDateAddsTheLastValuesOfItsYears() throws SQLException {
+        dataset("costs", "day date, n int8", "{property: landfall.overview, value: {yearToDate: [n]}}");
+        store(
+                "costs",
+                "",
+                "VALUES (DATE '2025-06-30', 400), ('2025-12-31', 1000), ('2026-03-31', 7), ('2026-06-30', 20), (NULL, 5)");
+
+        assertThat(lines(Days.ALL, "_file", "SUM([n])", "SUM([n] * 2)")).containsExactly("f1-g1|1020|2040");
+    }
+
+    @Test
     void thePlanOfTheLaterYearNeverStandsForTwoYears() throws SQLException {
         dataset("sales", "day date, item text");
         dataset(

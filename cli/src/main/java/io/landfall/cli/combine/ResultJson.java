@@ -85,6 +85,15 @@ final class ResultJson {
                         .put("unreadableRows", Math.max(0, table.rejected() - held.rows())));
         json.set("statement", table.statement().json());
         table.rejections().forEach(json.putArray("rejectedReasons")::add);
+        ArrayNode candidates = json.putArray("candidates");
+        table.candidates()
+                .forEach(figure -> candidates
+                        .addObject()
+                        .put("column", table.contract().titleOf(figure.measure().column()))
+                        .put("unit", figure.unit().isEmpty() ? null : figure.unit())
+                        .put(
+                                "sum",
+                                figure.total().map(BigDecimal::toPlainString).orElse(null)));
         ArrayNode columns = json.putArray("columns");
         for (JoinedColumn column : table.columns()) {
             ObjectNode entry =

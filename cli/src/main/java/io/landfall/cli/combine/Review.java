@@ -70,6 +70,7 @@ final class Review {
         terminal.complain(terminal.strong(Terminal.plain(table.contract().title())) + ": " + sentences.size());
         sentences.understood().forEach(sentence -> terminal.complain("  " + Terminal.plain(sentence)));
         terminal.complain("  " + terminal.strong(Terminal.plain(sentences.sums())));
+        sentences.candidates().forEach(line -> terminal.complain("  " + Terminal.plain(line)));
         sentences.missing(remarks).forEach(text -> terminal.complain("  " + terminal.bad(Terminal.plain(text))));
         terminal.complain("");
     }

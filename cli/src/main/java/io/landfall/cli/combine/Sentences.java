@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** A table in plain sentences, for the terminal and the workbook. They have external text, which the caller must make safe. */
 record Sentences(Table table) {
     private static final int MAX_NAMES = 8;
+    private static final int MAX_CANDIDATES = 12;
 
     private DatasetContract contract() {
         return table.contract();
@@ -90,6 +91,22 @@ record Sentences(Table table) {
                 .filter(any -> table.figures().isEmpty()
                         && contract().overview().sums().isEmpty()
                         && !OverviewColumns.numbers(contract().columns()).isEmpty());
+    }
+
+    /** The sums among which a person may choose, a line each below a heading; empty if the table has a total. */
+    List<String> candidates() {
+        List<String> lines = new ArrayList<>();
+        table.candidates().stream()
+                .limit(MAX_CANDIDATES)
+                .map(figure -> PeriodTotals.column(contract(), figure, List.of()))
+                .forEach(cells -> lines.add("  " + cells.get(0) + ": " + Summary.text(cells.get(1))));
+        if (table.candidates().size() > MAX_CANDIDATES) {
+            lines.add("  and " + (table.candidates().size() - MAX_CANDIDATES) + " more, which --json lists");
+        }
+        if (!lines.isEmpty()) {
+            lines.add(0, "These columns may be amounts. Their sums are not checked, and none is the total:");
+        }
+        return lines;
     }
 
     /** The summed columns with their totals. The lines of a form have none in common. */

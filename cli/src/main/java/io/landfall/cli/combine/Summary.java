@@ -123,6 +123,7 @@ final class Summary {
         sentences.relation().ifPresent(terminal::say);
         sentences.senders().map(Terminal::plain).ifPresent(terminal::say);
         sentences.withoutTotal().ifPresent(terminal::say);
+        sentences.candidates().forEach(line -> terminal.say(Terminal.plain(line)));
         rules.zoneOfRows().ifPresent(zone -> terminal.say(ZoneNames.beside(zone).english()));
         terminal.say("");
         PeriodTotals.of(table, MAX_FIGURES).forEach(this::printAligned);

@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param files how many have rows that count
  * @param senders those of these files
  * @param months the number of rows in each; those without a date are under an empty text
+ * @param candidates the sums of the columns that may be amounts, if there are no figures
  * @param held what the rejected rows hold of each plain sum, the main one first
  * @param rejectedFile exists only if rows are rejected
  * @param otherFiles those of the folder's other tables
@@ -32,6 +33,7 @@ record Table(
         List<JoinedColumn> columns,
         Map<String, Long> months,
         List<Figure> figures,
+        List<Figure> candidates,
         long rejected,
         Map<String, Held> held,
         Path rejectedFile,

@@ -11,6 +11,7 @@ import io.landfall.contract.internal.table.RowsWorkbook.Line;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.engine.check.UnstoredRows.Held;
+import io.landfall.engine.draft.AmountHeaders;
 import io.landfall.engine.history.rows.Figure;
 import io.landfall.engine.history.rows.MonthTotals;
 import io.landfall.engine.storage.CountingFile;
@@ -60,11 +61,13 @@ final class WriteTable {
         this.contract = contract;
         this.counting = job.counting(history);
         this.parts = new JoinParts(job.store(), contract, counting);
-        MonthTotals totals = new MonthTotals(job.store(), contract);
+        List<String> candidates = AmountHeaders.candidates(contract);
+        MonthTotals totals = new MonthTotals(job.store(), contract, candidates);
         for (CountingFile each : counting) {
             totals.add(each.version(), each.entry(), each.ended(), each.summary());
         }
-        List<Figure> figures = Figure.of(TotalRules.of(contract), totals.totals());
+        TotalRules rules = TotalRules.of(contract);
+        List<Figure> figures = Figure.of(rules, totals.totals());
         long rows = totals.rows().values().stream().mapToLong(Long::longValue).sum();
         this.table = new Table(
                 contract,
@@ -79,6 +82,7 @@ final class WriteTable {
                 parts.columns(),
                 totals.rows(),
                 figures,
+                Figure.of(rules, candidates.stream().map(rules::measure).toList(), totals.totals()),
                 counting.stream()
                         .mapToLong(each -> each.entry().rows().quarantined())
                         .sum(),

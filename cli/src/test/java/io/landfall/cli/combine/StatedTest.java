@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatedTest {
     private static final String HEADER = "Day,Boat,Crates,Amount\n";
@@ -119,6 +121,47 @@ class StatedTest {
         assertThat(combine(0, "--out all.parquet")).contains("No column is added up", "--sum");
         assertThat(json(0, "--out all.parquet").get("notes").toString()).contains("--sum");
         assertThat(combine(0, "--out all.parquet --sum Heel")).doesNotContain("--sum");
+    }
+
+    @Test
+    void showsTheSumsOfAllThatMayBeAmountsIfNoneLeads() throws IOException {
+        String header = "Day,Boat,Cod,Hake,Price,Berth No\n";
+        file("catch 2026-05.csv", header + "2026-05-04,Tern,12,3,2.50,4\n2026-05-19,Skua,7,9,3.10,1\n");
+        file("catch 2026-06.csv", header + "2026-06-02,Gull,9,1,2.75,2\n2026-06-23,Auk,21,4,2.90,4\n");
+
+        JsonNode result = json(0, "--out all.parquet");
+        assertThat(result.get("candidates").findValuesAsText("column")).containsExactly("Cod", "Hake");
+        assertThat(result.get("candidates").findValuesAsText("sum")).containsExactly("49", "17");
+        assertThat(result.get("columns").findValues("total")).allMatch(JsonNode::isNull);
+        assertThat(combine(0, "--out all.parquet")).containsSubsequence("none is the total", "Cod: 49", "Hake: 17");
+
+        typed = Optional.of("sum\n2\n\n");
+        assertThat(combine(0, "--out all.parquet")).doesNotContain("none is the total");
+        assertThat(errors()).containsSubsequence("Cod: 49", "Hake: 17", "2) Hake", "The total is 17 for Hake.");
+    }
+
+    /** Each month's file has three boats with 1, 2 and 4 times its figure, so its sum is 7 times that. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Fuel YTD        | 2025-09:310 2025-12:420 2026-03:95 2026-06:201  | 4347 | (last value of each year)
+            Year to date    | 2025-09:310 2025-12:420 2026-03:95 2026-06:201  | 4347 | (last value of each year)
+            Fuel YTD        | 2025-09:210 2025-12:320 2026-03:431 2026-06:101 | 707  | (last value)
+            Cumulative fuel | 2025-09:210 2025-12:320 2026-03:431 2026-06:540 | 3780 | (last value)
+            """)
+    void aYearToDateTakesItsLastValueInEachCalendarYear(String header, String months, int total, String rule)
+            throws IOException {
+        Files.delete(root.resolve("in/catch 2026-05.csv"));
+        Files.delete(root.resolve("in/catch 2026-06.csv"));
+        for (String month : months.split(" ", -1)) {
+            int figure = Integer.parseInt(month.substring(8));
+            file(
+                    "fuel " + month.substring(0, 7) + ".csv",
+                    "Boat,%s\nTern,%d\nSkua,%d\nGull,%d\n".formatted(header, figure, 4 * figure, 2 * figure));
+        }
+
+        assertThat(json(0, "--yes --out all.parquet").at("/columns/1/total").asDouble())
+                .isEqualTo(total);
+        assertThat(combine(0, "--yes --out all.parquet --series additions")).contains(header + " " + rule);
     }
 
     @Test

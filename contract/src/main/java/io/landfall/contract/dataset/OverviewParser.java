@@ -46,16 +46,21 @@ final class OverviewParser {
                 .or(() -> month)
                 .or(() -> report.flatMap(binding -> binding.column("time")).filter(names(times)::contains))
                 .or(() -> names(times).stream().findFirst());
+        List<String> last = list(place.appendProperty("last"), this::number);
+        List<String> yearToDate = list(place.appendProperty("yearToDate"), this::number);
         Summaries summaries = new Summaries(
                 list(place.appendProperty("first"), this::number),
-                list(place.appendProperty("last"), this::number),
+                Stream.concat(last.stream(), yearToDate.stream()).toList(),
+                yearToDate,
                 byNumber("means", weight -> number(weight).orElse("")),
                 byNumber("per", units -> list(units, this::category)),
                 form(form),
                 figures(figures));
         summaries.form().ifPresent(declared -> checkFormulas(declared, form.appendProperty("formulas")));
         if (!summaries.last().isEmpty() && time.isEmpty() && !isSnapshots) {
-            problems.key(place.appendProperty("last"), "needs a column with dates, which says what is last");
+            problems.key(
+                    place.appendProperty(last.isEmpty() ? "yearToDate" : "last"),
+                    "needs a column with dates, which says what is last");
         }
         if (!summaries.first().isEmpty() && time.isEmpty() && !isSnapshots) {
             problems.key(place.appendProperty("first"), "needs a column with dates, which says what is first");
@@ -129,7 +134,7 @@ final class OverviewParser {
                 .forEach(name -> problems.key(
                         place,
                         "has " + MessageExcerpt.quoted(name)
-                                + " more than once in sums, first, last and means; keep one"));
+                                + " more than once in sums, first, last, yearToDate and means; keep one"));
         return OverviewColumns.numbers(columns).stream()
                 .filter(column -> !others.contains(column.name()))
                 .filter(column -> document.at(sums).isArray()

@@ -63,7 +63,7 @@ final class DatasetEdits {
         ObjectNode overview = editor.property(root, OVERVIEW) instanceof ObjectNode known ? known : root.objectNode();
         edit.texts().forEach(editor::column);
         if (edit.set() != Attribute.CATEGORY && (edit.to().isArray() || !edit.isUnset())) {
-            for (String key : List.of("sums", "first", "last")) {
+            for (String key : List.of("sums", "first", "last", "yearToDate")) {
                 if (overview.path(key) instanceof ArrayNode numbers) {
                     numbers.removeIf(name -> edit.texts().contains(name.asText()));
                 }
@@ -234,7 +234,7 @@ final class DatasetEdits {
     }
 
     private void keepSummaries(ObjectNode overview) {
-        for (String key : List.of("sums", "first", "last", "means", "per")) {
+        for (String key : List.of("sums", "first", "last", "yearToDate", "means", "per")) {
             if (overview.path(key) instanceof ArrayNode numbers) {
                 numbers.removeIf(name -> !isColumn(name, "integer|number"));
             } else if (overview.path(key) instanceof ObjectNode numbers) {

@@ -10,6 +10,7 @@ import io.landfall.contract.edit.Edits;
 import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.message.Message;
@@ -126,6 +127,11 @@ public record ContractDraft(
     public ContractDraft withoutSeries() {
         return edited(editor -> {
             List<Edit> edits = new ArrayList<>(List.of(Edit.of("", Attribute.SERIES, Map.of())));
+            if (TotalRules.of(contract).isSnapshots()
+                    || !contract.overview().summaries().last().isEmpty()) {
+                // That release would add stocks and running totals over time.
+                editor.removeProperty(editor.root(), "landfall.overview");
+            }
             if (contract.overview().summaries().form().isPresent()) {
                 // That release would add across the lines.
                 editor.setProperty(editor.root(), "landfall.overview", Map.of("sums", List.of()));

@@ -229,7 +229,7 @@ final class DraftHeaders {
                 ? named
                 : numbers.stream()
                         .filter(column -> Vocabulary.occursIn(Meaning.LEVEL, column.header)
-                                || ((SummedColumns.isAdditive(DraftColumns.unit(column, false))
+                                || ((AmountHeaders.isAdditive(DraftColumns.unit(column, false))
                                                 || (figures.equals(List.of(column))
                                                         && !DraftChannels.isPhysical(column)
                                                         && !Vocabulary.occursIn(Meaning.MEASURED, column.header)))

@@ -124,11 +124,13 @@ final class DraftSeries {
         if (date.isEmpty() || files.size() == 1) {
             return against;
         }
-        List<String> sums = contract.overview().sums().isEmpty()
-                ? ContractDraft.read(declared(candidate(Kind.ADDITIONS, false, senders)))
-                        .overview()
-                        .sums()
-                : contract.overview().sums();
+        DatasetContract added = ContractDraft.read(declared(candidate(Kind.ADDITIONS, false, senders)));
+        if (DraftTotals.hasOnlyYearsToDate(added)) {
+            return against; // the last snapshot would lack the years before it
+        }
+        List<String> sums = (contract.overview().sums().isEmpty() ? added : contract)
+                .overview()
+                .sums();
         SnapshotSigns signs = new SnapshotSigns(contract, senders, hasTime && !hasSingleDays, sums);
         double score = signs.score(sample.ofSenders(), date.get());
         return Math.max(score - (score - against) * sample.share(pairs, FilePair::goesOn), signs.byTimesOfChange());

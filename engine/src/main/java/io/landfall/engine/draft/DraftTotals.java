@@ -1,5 +1,7 @@
 package io.landfall.engine.draft;
 
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.draft.ColumnProfile.Sign;
@@ -60,6 +62,14 @@ final class DraftTotals {
                         || (column.type().logicalType().equals("integer") && countsEvents(column.header())))
                 .map(ColumnDraft::name)
                 .toList();
+    }
+
+    /** Whether a year to date is added up, and there are neither plain sums nor stocks. */
+    static boolean hasOnlyYearsToDate(DatasetContract contract) {
+        return !contract.overview().summaries().yearToDate().isEmpty()
+                && contract.overview().sums().isEmpty()
+                && OverviewColumns.numbers(contract.columns()).stream()
+                        .noneMatch(column -> AmountHeaders.isStock(column.title()));
     }
 
     static boolean countsEvents(String header) {

@@ -10,6 +10,7 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.reading.Fields;
+import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
@@ -33,6 +34,7 @@ import io.landfall.format.record.RecordGrid;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,7 @@ import java.util.stream.IntStream;
  * @param sheet its name; empty outside of workbooks
  * @param titles what the lines above the header say
  * @param form present if it is a fixed form
+ * @param totals its first total lines, as far as they are read
  */
 record FoundTable(
         FileFormat format,
@@ -62,8 +65,13 @@ record FoundTable(
         List<Integer> positions,
         String sheet,
         Map<String, String> titles,
-        Optional<FormHead> form) {
+        Optional<FormHead> form,
+        List<Row> totals) {
     private static final int MAX_SKIPPED = 1_000;
+
+    /** A draft keeps too few rows to compare their sum with a total below this line. */
+    private static final int MAX_LINE_OF_TOTAL = 50_000;
+
     private static final Excerpt NO_END = new Excerpt(List.of(), List.of(), true, 0);
 
     private static final Pattern DECLARABLE =
@@ -107,7 +115,7 @@ record FoundTable(
             rows = rows.followedBy(TableFinder.rows(block.body(), block.frame(), decisions.marks()));
         }
         return new Opened(
-                table,
+                table.withTotals(body, lines),
                 FilledRows.of(rows, head.frame(), lines, decisions),
                 read,
                 lines.groups().size());
@@ -181,7 +189,7 @@ record FoundTable(
         Grid body = head.columns().of(ends.isEmpty() ? head.text().grid(frame.bodyLine()) : read.grid());
         Lines lines = TableFinder.lines(body, frame, decisions.marks());
         return new Opened(
-                table,
+                table.withTotals(body, lines),
                 FilledRows.of(TableFinder.without(body, lines), frame, lines, decisions),
                 read,
                 lines.groups().size());
@@ -209,7 +217,29 @@ record FoundTable(
                 positions,
                 sheet,
                 titles,
-                FormHead.of(frame));
+                FormHead.of(frame),
+                List.of());
+    }
+
+    private FoundTable withTotals(Grid body, Lines lines) throws IOException {
+        List<Long> wanted = lines.leftOut().stream()
+                .filter(some -> some.kind() == LeftOut.Kind.TOTAL)
+                .flatMap(some -> some.first().stream())
+                .filter(line -> line <= MAX_LINE_OF_TOTAL)
+                .toList();
+        if (wanted.isEmpty()) {
+            return this;
+        }
+        long last = Collections.max(wanted);
+        List<Row> found = new ArrayList<>();
+        body.read(row -> {
+            if (wanted.contains(row.line())) {
+                found.add(row);
+            }
+            return row.line() < last;
+        });
+        return new FoundTable(
+                format, place, dialect, names, ownNames, units, positions, sheet, titles, form, List.copyOf(found));
     }
 
     private static Opened records(Container container, int entry, RecordSource source, SampleSize size)
@@ -233,7 +263,8 @@ record FoundTable(
                 List.of(),
                 "",
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         Grid rows = new RecordGrid(() -> Formats.open(cells, container, source.format(), place));
         Excerpt read = size.isAll() || names.isEmpty() ? NO_END : Excerpt.of(rows, size.bytes(), false);
         return new Opened(table, size.isAll() ? rows : read.grid(), read, 0, source.quoted());

@@ -1,53 +1,50 @@
 package io.landfall.engine.draft;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
+import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.engine.draft.ColumnProfile.Sign;
-import io.landfall.format.record.Row;
+import io.landfall.engine.draft.SampledNumbers.Product;
+import io.landfall.format.bank.BankFormat;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Corrects the sums that a draft has guessed from headers, by what a person states, or else by the values. */
+/**
+ * Chooses the columns that a draft adds up: those that a person states, or else those with {@link TotalSign}s. The one with the highest
+ * score is the dataset's total. Prices, codes and readings are never added up, and stocks only within a snapshot.
+ */
 final class SummedColumns {
-    private static final int MAX_FILES = 5;
-    private static final int MAX_ROWS = 100;
-
-    /** Beyond so many columns of numbers, a table is no statement of an account, and comparing all pairs takes long. */
-    private static final int MAX_NUMBERS = 12;
-
-    private static final int MIN_STEPS = 3;
+    private static final String OVERVIEW = "landfall.overview";
 
     /** Digits of one such width may be years or codes. */
     private static final int MIN_CODE_WIDTH = 4;
 
-    /** Units of what accumulates. */
-    private static final Pattern ADDITIVE = Pattern.compile("(?iuU)[kmg]?wh|t|l|m[3³]|h|pcs|[км]?вт.?ч|т|л|м[3³]|ч");
-
-    /** A header that names only a tax, with its rate or currency; "Amount with VAT" is none. */
-    private static final Pattern TAX = Pattern.compile("(?iuU)(tax|vat|налог|ндс)(\\P{L}+\\p{L}{0,3}\\P{L}*)?");
-
     private final Stated stated;
     private final List<ColumnDraft> numbers;
     private final DraftColumns columns;
-    private final List<FileSample.Table> tables;
-    private final Map<List<Object>, double[]> values = new HashMap<>();
+    private final SampledNumbers sample;
+    private final List<String> named;
     private final List<String> balances;
+    private final List<Product> products;
+    private final List<ColumnDraft> withOwnTotal;
 
     SummedColumns(List<ColumnDraft> drafts, DraftColumns columns, List<FileSample> files, Stated stated) {
         this.stated = stated;
@@ -55,18 +52,29 @@ final class SummedColumns {
         this.numbers = drafts.stream()
                 .filter(column -> column.type().logicalType().matches("number|integer"))
                 .toList();
-        this.tables = files.stream()
-                .limit(MAX_FILES)
-                .map(file -> file.tables().get(0))
-                .toList();
-        List<String> named = DraftTotals.sums(numbers);
-        this.balances = numbers.stream()
-                .filter(column -> named.contains(column.name()) && isBalance(column))
-                .map(ColumnDraft::name)
-                .toList();
+        this.sample = new SampledNumbers(numbers, columns, files);
+        this.named = DraftTotals.sums(numbers);
+        this.balances = names(those(sample::isBalance));
+        this.products = sample.products();
+        this.withOwnTotal = those(sample::hasOwnTotal);
     }
 
-    /** A table that has none of the stated columns keeps its own: a folder may have tables of several kinds. */
+    private List<ColumnDraft> those(Predicate<ColumnDraft> wanted) {
+        return numbers.stream().filter(wanted).toList();
+    }
+
+    private static List<String> names(List<ColumnDraft> some) {
+        return some.stream().map(ColumnDraft::name).toList();
+    }
+
+    private static String header(ColumnDraft column) {
+        return column.header() + " " + column.unit();
+    }
+
+    /**
+     * For a form, a recording, or a table whose series is open: the stated sums, or else those of the document without running
+     * balances. A table that has none of the stated columns keeps its own: a folder may have tables of several kinds.
+     */
     String corrected(String yaml) {
         if (stated.sums().isEmpty() && balances.isEmpty()) {
             return yaml;
@@ -96,160 +104,244 @@ final class SummedColumns {
         return TableDraft.edited(yaml, List.of(Edit.of("", Attribute.SUMS, sums)));
     }
 
-    /**
-     * Gives a total to a table of dated rows in which no header names one: the numbers with a currency or an additive unit, or else
-     * the only ones that vary as amounts do. Beside quantities and taxes, it adds the only decimals that are new from row to row.
-     */
-    String completed(String yaml) {
-        List<String> named = DraftTotals.sums(numbers).stream()
-                .filter(name -> !balances.contains(name))
-                .toList();
-        List<ColumnDraft> others = numbers.stream()
-                .filter(column -> !named.contains(column.name()))
-                .toList();
-        if (others.isEmpty()
-                || numbers.size() > MAX_NUMBERS
-                || numbers.stream().anyMatch(column -> named.contains(column.name()) && !accompaniesAmount(column))) {
-            return yaml;
-        }
+    /** Gives a table the totals that fit its series. */
+    String chosen(String yaml) {
         DatasetContract contract = ContractDraft.read(yaml);
         TotalRules rules = TotalRules.of(contract);
-        if (stated(contract).isPresent() || rules.time().isEmpty() || rules.isSnapshots()) {
+        Optional<List<String>> given = stated(contract);
+        List<ColumnDraft> running = hasOneDateInEachFile(rules)
+                ? those(column -> isRunningTotal(column)
+                        && given.map(names -> names.contains(column.name())).orElse(true))
+                : List.of();
+        List<String> sums = new ArrayList<>(given.orElseGet(() -> names(summed(rules))));
+        sums.removeAll(names(running));
+        String summed = Set.copyOf(sums).equals(Set.copyOf(contract.overview().sums())) ? yaml : withSums(yaml, sums);
+        return withRunningTotals(given.isPresent() || sums.size() < 2 ? summed : withLeader(summed, rules), running);
+    }
+
+    private boolean hasOneDateInEachFile(TotalRules rules) {
+        return !rules.isSnapshots()
+                && rules.time()
+                        .filter(time -> sample.isOnceInEachFile(time)
+                                || rules.contract()
+                                        .series()
+                                        .flatMap(SeriesRules::dateColumn)
+                                        .equals(Optional.of(time)))
+                        .isPresent();
+    }
+
+    /** One that runs from file to file, and not from row to row. */
+    private boolean isRunningTotal(ColumnDraft column) {
+        return AmountHeaders.isRunning(column.header())
+                && isFigure(column)
+                && !AmountHeaders.namesNoAmount(header(column))
+                && !balances.contains(column.name());
+    }
+
+    private String withRunningTotals(String yaml, List<ColumnDraft> running) {
+        if (running.isEmpty()) {
             return yaml;
         }
-        List<ColumnDraft> possible = others.stream().filter(this::mayBeAmount).toList();
-        if (!named.isEmpty()) {
-            return possible.size() == 1 && variesFreely(possible.get(0)) && isAlwaysNew(possible.get(0))
-                    ? withSums(
-                            yaml,
-                            Stream.concat(Stream.of(possible.get(0).name()), named.stream())
-                                    .toList())
-                    : yaml;
+        return withOverview(
+                yaml,
+                overview -> running.forEach(column -> {
+                    boolean isYearly = Vocabulary.occursIn(Meaning.YEAR_TO_DATE, column.header())
+                            && sample.followsCalendarYears(column);
+                    overview.withArray(isYearly ? "yearToDate" : "last").add(column.name());
+                }));
+    }
+
+    /** With equal scores, money comes before quantities, and then the words decide as in any contract. Without words, the largest sum does. */
+    private String withLeader(String yaml, TotalRules rules) {
+        List<String> byWords = ContractDraft.read(yaml).overview().sums();
+        Comparator<ColumnDraft> order = Comparator.comparingInt(
+                        (ColumnDraft column) -> -TotalSign.score(signs(column, rules)))
+                .thenComparing(column ->
+                        SampledNumbers.namesQuantity(column) && !Vocabulary.occursIn(Meaning.AMOUNT, column.header()))
+                .thenComparingDouble(column -> hasWord(column, rules) ? 0 : -sample.size(column))
+                .thenComparingInt(column -> byWords.indexOf(column.name()));
+        return those(column -> byWords.contains(column.name())).stream()
+                .min(order)
+                .filter(leader -> !leader.name().equals(byWords.get(0)))
+                .map(leader -> withOverview(yaml, overview -> overview.put("total", leader.name())))
+                .orElse(yaml);
+    }
+
+    private static String withOverview(String yaml, Consumer<ObjectNode> change) {
+        ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
+        ObjectNode overview = editor.property(editor.root(), OVERVIEW) instanceof ObjectNode known
+                ? known
+                : editor.root().objectNode();
+        change.accept(overview);
+        editor.setProperty(editor.root(), OVERVIEW, overview);
+        return new String(editor.document(), StandardCharsets.UTF_8);
+    }
+
+    private Set<TotalSign> signs(ColumnDraft column, TotalRules rules) {
+        Set<TotalSign> signs = EnumSet.noneOf(TotalSign.class);
+        for (TotalSign sign : TotalSign.values()) {
+            boolean holds = switch (sign) {
+                case OWN_TOTAL -> withOwnTotal.contains(column);
+                case PRODUCT -> isProduct(column);
+                case CURRENCY -> AmountHeaders.hasCurrency(header(column));
+                case WORD -> hasWord(column, rules);
+                case SIDE_AMOUNT -> AmountHeaders.isSideAmount(column.header());
+            };
+            if (holds) {
+                signs.add(sign);
+            }
         }
-        List<ColumnDraft> sums =
-                possible.stream().filter(column -> isAdditive(column.unit())).toList();
-        if (sums.isEmpty() && possible.size() == 1 && variesFreely(possible.get(0))) {
-            sums = possible;
+        return signs;
+    }
+
+    /**
+     * Words and products always give a sum. A total line gives one unless it confirms an amount that these have found, since a summed
+     * column rejects rows with odd values. Beside stocks or running totals, it does not show what adds up over time.
+     */
+    private List<ColumnDraft> summed(TotalRules rules) {
+        if (numbers.stream().anyMatch(column -> column.header().equals(BankFormat.SIGNED))) {
+            return those(column -> named.contains(column.name()));
         }
-        return sums.isEmpty()
-                ? yaml
-                : withSums(yaml, sums.stream().map(ColumnDraft::name).toList());
+        List<ColumnDraft> sums = new ArrayList<>(those(column -> !balances.contains(column.name())
+                && !isCode(column)
+                && !isPrice(column)
+                && (hasWord(column, rules) || (isProduct(column) && addsUp(column, rules)))));
+        if (sums.stream().filter(withOwnTotal::contains).allMatch(SummedColumns::accompaniesAmount)
+                && (rules.isSnapshots()
+                        || those(column -> AmountHeaders.isLevel(header(column)))
+                                .isEmpty())) {
+            withOwnTotal.stream()
+                    .filter(column -> !sums.contains(column) && !isPrice(column))
+                    .filter(column -> addsUp(column, rules) && !AmountHeaders.namesNoAmount(header(column)))
+                    .forEach(sums::add);
+        }
+        if (!sums.stream().allMatch(SummedColumns::accompaniesAmount) || numbers.size() > SampledNumbers.MAX_NUMBERS) {
+            return sums;
+        }
+        List<ColumnDraft> others = those(column -> !sums.contains(column) && mayBeAmount(column));
+        if (rules.time().isPresent() && !rules.isSnapshots()) {
+            sums.addAll(byValues(others, !sums.isEmpty()));
+        }
+        return wouldLeadWrongly(sums, others) ? List.of() : sums;
+    }
+
+    /**
+     * For dated rows in which nothing else shows an amount: the numbers with a currency or an additive unit, or else the only ones that
+     * vary as amounts do. Beside quantities and side amounts, only decimals that are new from row to row count.
+     */
+    private List<ColumnDraft> byValues(List<ColumnDraft> possible, boolean hasSums) {
+        List<ColumnDraft> only = possible.size() == 1 && sample.variesFreely(possible.get(0)) ? possible : List.of();
+        if (hasSums) {
+            return only.stream().filter(sample::isAlwaysNew).toList();
+        }
+        List<ColumnDraft> withUnit = possible.stream()
+                .filter(column -> AmountHeaders.isAdditive(column.unit()) || AmountHeaders.hasCurrency(column.header()))
+                .toList();
+        return withUnit.isEmpty() ? only : withUnit;
+    }
+
+    /** Side amounts are the total only of a table that has no larger money. */
+    private boolean wouldLeadWrongly(List<ColumnDraft> sums, List<ColumnDraft> others) {
+        double largest = sums.stream().mapToDouble(sample::size).max().orElse(0);
+        return sums.stream().allMatch(column -> AmountHeaders.isSideAmount(column.header()))
+                && others.stream()
+                        .filter(column -> column.type().logicalType().equals("number")
+                                || Vocabulary.occursIn(Meaning.AMOUNT, column.header()))
+                        .anyMatch(column -> sample.size(column) > largest);
+    }
+
+    private boolean hasWord(ColumnDraft column, TotalRules rules) {
+        String header = header(column);
+        if (AmountHeaders.isLevel(header) && !rules.isSnapshots()) {
+            return false;
+        }
+        if (named.contains(column.name())) {
+            return true;
+        }
+        return isFigure(column)
+                && !AmountHeaders.namesNoAmount(header)
+                && (Vocabulary.occursIn(Meaning.SUM_OF_MONEY, header)
+                        || (rules.isSnapshots()
+                                && (AmountHeaders.isLevel(header)
+                                        || SummedHeaders.isSummed(header)
+                                        || (Vocabulary.occursIn(Meaning.CASES, header)
+                                                && column.type().logicalType().equals("integer")))));
+    }
+
+    /** "Extended price" needs a quantity that is named so: the price of a pack is a product, too. */
+    private boolean isProduct(ColumnDraft column) {
+        return products.stream()
+                .filter(product -> product.amount().equals(column))
+                .anyMatch(product -> SampledNumbers.namesQuantity(product.quantity())
+                        ? !AmountHeaders.namesNoAmountBesidePrice(header(column))
+                        : !AmountHeaders.namesNoAmount(header(column))
+                                && (AmountHeaders.isStock(product.quantity().header())
+                                        || Vocabulary.occursIn(
+                                                Meaning.MONEY, product.price().header())
+                                        || AmountHeaders.hasCurrency(header(product.price()))));
+    }
+
+    /** As "Cost" is, if "Total" is that times "Quantity". */
+    private boolean isPrice(ColumnDraft column) {
+        return !SampledNumbers.namesQuantity(column)
+                && !AmountHeaders.isStock(column.header())
+                && products.stream()
+                        .anyMatch(product -> product.price().equals(column)
+                                && SampledNumbers.namesQuantity(product.quantity())
+                                && isProduct(product.amount()));
+    }
+
+    /** As "Sales order" and "Budget year" are, although they have the word of an amount. */
+    private boolean isCode(ColumnDraft column) {
+        ColumnProfile profile = columns.merged(column.name()).orElseThrow();
+        boolean areYears = Vocabulary.occursIn(Meaning.PERIOD, column.header())
+                && profile.sizes().least >= 1990
+                && profile.sizes().most <= 2100;
+        return hasOnlyDigits(profile) && (areYears || AmountHeaders.endsAsCode(column.header()));
+    }
+
+    private static boolean hasOnlyDigits(ColumnProfile profile) {
+        return profile.count(Sign.DIGITS) == profile.count(Sign.NUMBER);
+    }
+
+    private static boolean isFigure(ColumnDraft column) {
+        return !Set.of(Values.KEY, Values.PERCENTS, Values.FRACTIONS).contains(column.values())
+                && !AmountHeaders.isCode(column.header());
+    }
+
+    /** Whether nothing in its header forbids a sum that arithmetic suggests. */
+    private boolean addsUp(ColumnDraft column, TotalRules rules) {
+        return isFigure(column)
+                && !balances.contains(column.name())
+                && !AmountHeaders.namesCodeOrReading(column.header())
+                && (rules.isSnapshots() || !isHeld(header(column)));
+    }
+
+    private static boolean isHeld(String header) {
+        return AmountHeaders.isLevel(header)
+                || Stream.of(Meaning.RUNNING, Meaning.STANDING).anyMatch(kind -> Vocabulary.occursIn(kind, header));
     }
 
     private static boolean accompaniesAmount(ColumnDraft column) {
-        return SummedHeaders.isQuantity(column.header())
-                || TAX.matcher(column.header()).matches();
-    }
-
-    static boolean isAdditive(String unit) {
-        return ADDITIVE.matcher(unit).matches() || !Vocabulary.currency(unit).isEmpty();
+        return SummedHeaders.isQuantity(column.header()) || AmountHeaders.isSideAmount(column.header());
     }
 
     private boolean mayBeAmount(ColumnDraft column) {
         ColumnProfile profile = columns.merged(column.name()).orElseThrow();
-        String header = column.header() + " " + column.unit();
-        boolean hasOneWidth = profile.count(Sign.DIGITS) == profile.count(Sign.NUMBER)
+        String header = header(column);
+        boolean hasOneWidth = hasOnlyDigits(profile)
                 && profile.lengths.cardinality() == 1
                 && profile.lengths.length() > MIN_CODE_WIDTH;
         return !column.header().isEmpty()
                 && column.unpivot().isEmpty()
-                && !Set.of(Values.KEY, Values.PERCENTS, Values.FRACTIONS).contains(column.values())
+                && isFigure(column)
+                && !isCode(column)
                 && !SummedHeaders.isNeverSummed(header)
-                && !SummedHeaders.isCode(column.header())
-                && Stream.of(Meaning.LEVEL, Meaning.RUNNING, Meaning.STANDING, Meaning.MEASURED, Meaning.COORDINATE)
+                && !isHeld(header)
+                && Stream.of(Meaning.LEVEL, Meaning.MEASURED, Meaning.COORDINATE)
                         .noneMatch(meaning -> Vocabulary.occursIn(meaning, header))
-                && (isAdditive(column.unit()) || !(hasOneWidth || DraftChannels.isPhysical(profile)))
-                && !isBalance(column)
-                && !onlyRises(column.name());
-    }
-
-    /** Prices come again, within a file or in the next one. */
-    private boolean isAlwaysNew(ColumnDraft column) {
-        double[] first = values(tables.get(0), column.name());
-        long all = tables.stream()
-                .flatMapToDouble(table -> DoubleStream.of(values(table, column.name())))
-                .distinct()
-                .count();
-        return column.type().logicalType().equals("number")
-                && 10 * DoubleStream.of(first).distinct().count() >= 9L * first.length
-                && 2 * all > 3L * first.length;
-    }
-
-    /** As a meter's readings and line numbers do. */
-    private boolean onlyRises(String column) {
-        return readings(column).allMatch(each -> each.falls() == 0 || each.rises() == 0);
-    }
-
-    /** Levels and quotations change little from row to row. */
-    private boolean variesFreely(ColumnDraft column) {
-        return readings(column.name()).noneMatch(each -> each.isSmooth() || each.isCounter() || each.isCorrelated());
-    }
-
-    private Stream<Readings> readings(String column) {
-        return tables.stream()
-                .flatMap(table ->
-                        columns.in(table, column).map(field -> Readings.ofNumbers(rows(table), field)).stream());
-    }
-
-    /** Whether it changes from row to row by another number of the same row, as a running balance does. The newest row may be first. */
-    private boolean isBalance(ColumnDraft column) {
-        // So does any amount beside its change, as in "Revenue, Growth".
-        boolean isLevel = Vocabulary.occursIn(Meaning.LEVEL, column.header());
-        List<String> others = numbers.stream()
-                .filter(other -> !other.name().equals(column.name()))
-                .filter(other -> isLevel || !Vocabulary.occursIn(Meaning.STATISTIC, other.header()))
-                .map(ColumnDraft::name)
-                .toList();
-        return numbers.size() <= MAX_NUMBERS
-                && (isBalance(column.name(), others, 0) || isBalance(column.name(), others, 1));
-    }
-
-    /** One column may be added and one subtracted. Among more, small numbers would fit by chance. */
-    private boolean isBalance(String column, List<String> others, int back) {
-        int steps = 0;
-        int[] explained = new int[2 * others.size()];
-        Set<Double> sizes = new HashSet<>();
-        for (FileSample.Table table : tables) {
-            double[] own = values(table, column);
-            List<double[]> entries =
-                    others.stream().map(other -> values(table, other)).toList();
-            for (int row = 1; row < own.length; row++) {
-                double step = own[row] - own[row - 1];
-                if (step == 0 || Double.isNaN(step)) {
-                    continue;
-                }
-                steps++;
-                for (int other = 0; other < entries.size(); other++) {
-                    double entry = entries.get(other)[row - back];
-                    if (Math.abs(Math.abs(entry) - Math.abs(step)) < 1e-4) {
-                        explained[2 * other + (entry * step > 0 ? 0 : 1)]++;
-                        sizes.add(Math.rint(100 * Math.abs(step)));
-                        break;
-                    }
-                }
-            }
-        }
-        int byBestTwo = IntStream.of(explained)
-                .sorted()
-                .skip(Math.max(0, explained.length - 2))
-                .sum();
-        return sizes.size() >= MIN_STEPS && 5 * byBestTwo >= 4 * steps;
-    }
-
-    /** NaN where a row has none. */
-    private double[] values(FileSample.Table table, String column) {
-        return values.computeIfAbsent(List.of(table.columns(), column), any -> {
-            Optional<ColumnProfile> field = columns.in(table, column);
-            return rows(table).stream()
-                    .mapToDouble(
-                            row -> field.map(own -> Readings.number(row, own)).orElse(Double.NaN))
-                    .toArray();
-        });
-    }
-
-    private static List<Row> rows(FileSample.Table table) {
-        return table.rows()
-                .head()
-                .subList(0, Math.min(MAX_ROWS, table.rows().head().size()));
+                && (AmountHeaders.isAdditive(column.unit()) || !(hasOneWidth || DraftChannels.isPhysical(profile)))
+                && !balances.contains(column.name())
+                && !sample.onlyRises(column.name());
     }
 }

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 
 /** Drafts the contract for files that have one kind of table. */
 final class TableDraft {
@@ -87,11 +86,10 @@ final class TableDraft {
                 ? recording.map(run -> run.withTime(yaml, plain))
                 : DraftForm.of(yaml, plain, seen, columns);
         special.ifPresent(any -> refuseStated(plain, questions.stated()));
-        UnaryOperator<String> withSums = document -> sums.corrected(sums.completed(document));
         String whole = special.isPresent()
                 ? sums.corrected(special.get())
                 : edited(
-                        new DraftSeries(yaml, plain, seen, questions, withSums).document(),
+                        new DraftSeries(yaml, plain, seen, questions, sums::chosen).document(),
                         new DraftSigns(drafts, columns, files).edits());
         String dated = DraftDates.withOrder(whole, files.get(0));
         return new ContractDraft(

@@ -90,6 +90,43 @@ class SummedColumnsTest {
         assertThat(draft("Cost Total,Tax", rows).overview().sums()).containsExactly("cost_total", "tax");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Sales Bonus,Crates,Price,Line | 5,3,2.50,7.50 0,7,4.10,28.70 5,2,9.99,19.98 0,12,1.25,15.00 | line,sales_bonus
+            Qty,Cost,Extended Price       | 3,2.50,7.50 7,4.10,28.70 2,9.99,19.98 12,1.25,15.00         | extended_price,qty
+            Bottles,Price,Case Price      | 6,2.50,15.00 12,4.10,49.20 6,9.99,59.94 24,1.25,30.00       | bottles
+            Rows,Seats,Capacity           | 6,20,120 12,14,168 9,30,270 24,11,264                       |
+            Amount,Amount CHF             | 14.20,13.10 3.75,3.40 88.00,81.90 9.10,8.45                 | amount_chf,amount
+            Total Discount,Cost           | 1.20,14.20 0.75,3.75 8.00,88.00 1.10,9.10                   | cost,total_discount
+            VAT Amount,Amount with VAT    | 2.00,12.00 0.75,4.50 8.00,48.00 1.10,6.60                   | amount_with_vat,vat_amount
+            Total Fines,Levied,Owed       | 1.20,14.20,9.50 0.75,3.75,70.10 8.00,88.00,4.25 1.10,9.10,6.60 |
+            Fee,Room                      | 14.20,310 3.75,12 88.00,205 9.10,310                        | fee
+            Sales Order,Budget Year,Cost  | 417,2025,14.20 93,2026,3.75 1208,2025,88.00 417,2026,9.10   | cost
+            Total Order,Weight            | 417,2 93,6 1208,5 417,3                                     | total_order
+            Débit,Solde (EUR)             | 14.20,510.20 3.75,134.00                                    | debit
+            """)
+    void putsTheColumnWithTheStrongestEvidenceFirst(String headers, String rows, String sums) throws IOException {
+        assertThat(String.join(",", draft(headers, rows).overview().sums())).isEqualTo(sums == null ? "" : sums);
+    }
+
+    @Test
+    void addsUpWhatTheFilesOwnTotalLineAddsUp() throws IOException {
+        String farms = """
+                Farm,%s
+                Ash,14,512,3.50
+                Birch,9,1307,2.75
+                Cedar,31,264,4.10
+                Dale,12,845,3.20
+                Total,,2928,13.55
+                """;
+
+        assertThat(draft(farms.formatted("Hens,Eggs,Price")).overview().sums()).containsExactly("eggs");
+        assertThat(draft(farms.formatted("Orders,Eggs,Price")).overview().sums())
+                .containsExactly("eggs", "orders");
+        assertThat(draft(farms.formatted("Cumulative,Eggs,Price")).overview().sums())
+                .isEmpty();
+    }
+
     @Test
     void aNumberThatMayBeTheAmountIsNoSideColumn() throws IOException {
         String rows = "3,14.20,2.5 1,3.75,2.0 8,88.00,1.5 2,9.10,4.0";

@@ -156,11 +156,12 @@ final class NumberTables {
     }
 
     /** The day of the sender's next value in the same unit; for first values, of the previous one. */
-    private static Column replacedOn(String column, Measure.Summary summary) {
+    private Column replacedOn(String column, Measure.Summary summary) {
         String number = OWN + ".`" + column + "`";
         String time = OWN + "._micros";
-        Column next =
-                expr(new CountedTimes(number + ".value", time, "_sender, " + number + ".unit_no").replacedAt(summary));
+        String year = source.rules().measure(column).isYearToDate() ? ", year(timestamp_micros(" + time + "))" : "";
+        Column next = expr(new CountedTimes(number + ".value", time, "_sender, " + number + ".unit_no" + year)
+                .replacedAt(summary));
         return when(col(time).isNull(), lit(NEVER_LAST))
                 .otherwise(timestamp_micros(next).cast("date"));
     }

@@ -214,6 +214,9 @@ public record ReportPlan(
                     if (declared.first().contains(column)) {
                         yield Message.of("totals.first").with("column", name);
                     }
+                    if (declared.yearToDate().contains(column)) {
+                        yield Message.of("totals.year-to-date").with("column", name);
+                    }
                     yield declared.last().contains(column)
                             ? Message.of("totals.last").with("column", name)
                             : Message.of("builder.sum").with("column", name);

@@ -71,7 +71,8 @@ record Aggregate(TotalRules rules, Kind kind, RowTerm term, Map<String, String> 
                         all.stream()
                                 .flatMap(each -> each.per().stream())
                                 .distinct()
-                                .toList()));
+                                .toList(),
+                        all.stream().allMatch(Measure::isYearToDate)));
     }
 
     /** Counts the rows whose numbers a sum would lose, since another of their cells is empty. */

@@ -91,7 +91,7 @@ final class CellQuery {
         String period = hasFewTimes() ? time() : truncated(length);
         PartQuery query = new PartQuery(
                 Stream.concat(
-                                Stream.of(file, "CAST(" + period + " AS DATE)", hasFewTimes() ? period : "0"),
+                                Stream.of(file, "CAST(" + period + " AS DATE)", hasFewTimes() ? period : year()),
                                 keys.values().stream())
                         .toList(),
                 inputs.stream().map(this::terms).toList());
@@ -151,6 +151,11 @@ final class CellQuery {
         String chosen = "(SELECT *, %s AS _merged, %s AS _counts FROM %s AND %s IS NOT NULL) AS merged WHERE _counts"
                 .formatted(file, counts, rows.within(days), file);
         return alike.isEmpty() ? Optional.of(List.of()) : read("_merged", chosen, period, maxCells);
+    }
+
+    /** A year to date needs the last value of each year, also where a cell would span several. */
+    private String year() {
+        return inputs.stream().anyMatch(input -> input.measure().isYearToDate()) ? truncated(Optional.of("year")) : "0";
     }
 
     private String time() {

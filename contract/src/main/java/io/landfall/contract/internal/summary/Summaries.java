@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param first the numbers of which each sender's first time counts
  * @param last the numbers of which each sender's last time counts
+ * @param yearToDate those of {@code last} that begin again in each calendar year
  * @param means for each number that is averaged, the column that weights it
  * @param per for each number that declares them, the columns across which it is never added
  * @param form the lines across which no number is added
@@ -18,18 +19,20 @@ import java.util.Optional;
 public record Summaries(
         List<String> first,
         List<String> last,
+        List<String> yearToDate,
         Map<String, String> means,
         Map<String, List<String>> per,
         Optional<FixedForm> form,
         List<NamedFigure> figures) {
 
     public static final Summaries NONE =
-            new Summaries(List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of());
+            new Summaries(List.of(), List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of());
 
     /** Copies the collections. */
     public Summaries {
         first = List.copyOf(first);
         last = List.copyOf(last);
+        yearToDate = List.copyOf(yearToDate);
         means = Map.copyOf(means);
         per = Map.copyOf(per);
         figures = List.copyOf(figures);

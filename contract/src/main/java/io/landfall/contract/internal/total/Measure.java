@@ -10,8 +10,9 @@ import java.util.stream.Stream;
  *
  * @param weight the column that weights a mean
  * @param per the columns across which it is never added. Their values, joined by {@link #UNIT_SEPARATOR}, are a row's unit.
+ * @param isYearToDate whether its last value counts in each calendar year, and the years are added up
  */
-public record Measure(String column, Summary summary, Optional<String> weight, List<String> per) {
+public record Measure(String column, Summary summary, Optional<String> weight, List<String> per, boolean isYearToDate) {
 
     public static final String UNIT_SEPARATOR = ", ";
 
@@ -21,6 +22,11 @@ public record Measure(String column, Summary summary, Optional<String> weight, L
     /** Copies the list. */
     public Measure {
         per = List.copyOf(per);
+    }
+
+    /** Of a number that is no year to date. */
+    public Measure(String column, Summary summary, Optional<String> weight, List<String> per) {
+        this(column, summary, weight, per, false);
     }
 
     /** The ways to summarise. */
@@ -46,7 +52,10 @@ public record Measure(String column, Summary summary, Optional<String> weight, L
     public Message title(String title) {
         return switch (summary) {
             case FIRST -> Message.of("totals.first").with("column", title);
-            case LAST -> Message.of("totals.last").with("column", title);
+            case LAST ->
+                isYearToDate
+                        ? Message.of("totals.year-to-date").with("column", title)
+                        : Message.of("totals.last").with("column", title);
             case MEAN -> Message.of("totals.mean").with("column", title);
             case SUM, NONE -> Message.text(title);
         };

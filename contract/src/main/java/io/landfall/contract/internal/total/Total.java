@@ -31,7 +31,7 @@ public record Total(boolean isMean, Map<String, Part> parts) {
     /**
      * Rows of one time.
      *
-     * @param asOf orders the times; its unit is the reader's choice. The lowest long is no time, and loses to any other
+     * @param asOf orders the times; microseconds of local time since 1970, or any unit for snapshots. The lowest long is no time, and loses to any other
      * @param sum of the values; for a mean, of value × weight
      */
     public record Part(long asOf, long rows, BigDecimal sum, BigDecimal weight) {

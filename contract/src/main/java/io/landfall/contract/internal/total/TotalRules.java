@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 /** How a dataset is added up, by {@code landfall.overview} and {@code landfall.series}. Every total comes from here. */
 public final class TotalRules {
 
+    private static final long MICROS_PER_DAY = 86_400_000_000L;
+
     private final DatasetContract contract;
     private final ZoneId zone;
 
@@ -143,6 +145,9 @@ public final class TotalRules {
 
     /** The same for the rows of one unit, which may be a line of a form with a rule of its own. */
     public Total total(Measure measure, String unit, String sender, Total.Part rows) {
+        if (measure.isYearToDate() && rows.asOf() == Long.MIN_VALUE) {
+            return Total.NONE; // rows without a time are in no year
+        }
         if (neverAdds(unit)) {
             return Total.single(rows);
         }
@@ -150,8 +155,18 @@ public final class TotalRules {
             return Total.first(measure, sender, rows);
         }
         return takesLast(measure, unit)
-                ? new Total(measure.summary() == Measure.Summary.MEAN, Map.of(sender, rows))
+                ? new Total(measure.summary() == Measure.Summary.MEAN, Map.of(rivals(measure, sender, rows), rows))
                 : Total.plain(measure, rows);
+    }
+
+    /** Equal for the rows of which only the last count. A year to date is never that of snapshots, so its time is in microseconds. */
+    private static String rivals(Measure measure, String sender, Total.Part rows) {
+        if (!measure.isYearToDate()) {
+            return sender;
+        }
+        return sender + "\n"
+                + LocalDate.ofEpochDay(Math.floorDiv(rows.asOf(), MICROS_PER_DAY))
+                        .getYear();
     }
 
     /** Whether a unit is a line of a form that has no total. */
@@ -208,7 +223,12 @@ public final class TotalRules {
                 .or(() -> Optional.ofNullable(declared.per().get(column)))
                 .orElseGet(() -> UnitColumns.of(contract, column).map(Column::name).stream()
                         .toList());
-        return new Measure(column, summary(column, declared), PriceWeights.of(contract, column), per);
+        return new Measure(
+                column,
+                summary(column, declared),
+                PriceWeights.of(contract, column),
+                per,
+                !isSnapshots() && declared.yearToDate().contains(column));
     }
 
     private Measure.Summary summary(String column, Summaries declared) {

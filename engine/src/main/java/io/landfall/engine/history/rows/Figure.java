@@ -24,8 +24,13 @@ import java.util.TreeMap;
 public record Figure(Measure measure, String unit, Optional<BigDecimal> total, Map<String, BigDecimal> months) {
     /** Those of a dataset, its main total first. Amounts in different units are never added up. */
     public static List<Figure> of(TotalRules rules, Map<MonthTotals.Key, Total> totals) {
+        return of(rules, rules.measures(), totals);
+    }
+
+    /** The same for any numbers that were added up. */
+    public static List<Figure> of(TotalRules rules, List<Measure> measures, Map<MonthTotals.Key, Total> totals) {
         List<Figure> figures = new ArrayList<>();
-        for (Measure measure : rules.measures()) {
+        for (Measure measure : measures) {
             Map<String, Map<String, Total>> bySpelling = new TreeMap<>();
             totals.forEach((key, total) -> {
                 if (key.column().equals(measure.column())) {

@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Adds up the rows that count by month, as {@link TotalRules} says. Plain sums of whole files need only their summaries. */
 public final class MonthTotals {
     private final TotalRules rules;
     private final RowShape shape;
     private final StoredBlocks blocks;
+    private final List<Measure> further;
     private final Map<String, Long> rows = new TreeMap<>();
     private final Map<Key, Total> totals = new HashMap<>();
 
@@ -39,13 +41,20 @@ public final class MonthTotals {
     public record Key(String column, String month, String unit) {}
 
     public MonthTotals(Hdfs hdfs, DatasetContract contract) {
+        this(hdfs, contract, List.of());
+    }
+
+    /** Also adds up further columns, which have no total. That reads all rows. */
+    public MonthTotals(Hdfs hdfs, DatasetContract contract, List<String> further) {
         this.rules = TotalRules.of(contract);
+        this.further = further.stream().map(rules::measure).toList();
         this.shape = new RowShape(new Rules(contract));
         this.blocks = new StoredBlocks(hdfs, shape, Runtime.getRuntime().maxMemory() / 6);
     }
 
     MonthTotals(RowShape shape, StoredBlocks blocks) {
         this.rules = TotalRules.of(shape.rules().contract());
+        this.further = List.of();
         this.shape = shape;
         this.blocks = blocks;
     }
@@ -96,10 +105,11 @@ public final class MonthTotals {
     }
 
     private List<RowSummary.Month> sums(Version version, RowSet counting) throws IOException {
-        if (counting.equals(RowSet.ALL)) {
+        if (counting.equals(RowSet.ALL) && further.isEmpty()) {
             return blocks.summary(version.stored()).months();
         }
-        MonthSums sums = new MonthSums(shape, shape.sums());
+        MonthSums sums = new MonthSums(
+                shape, Stream.concat(shape.sums().stream(), further.stream()).toList());
         blocks.each(version.stored(), counting, sums::add);
         return sums.result();
     }

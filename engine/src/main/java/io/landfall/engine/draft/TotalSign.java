@@ -1,0 +1,30 @@
+package io.landfall.engine.draft;
+
+import java.util.Set;
+
+/**
+ * The evidence that a column of numbers is the total that people want, with its weight. Each sign for a column outweighs all weaker
+ * ones together, so arithmetic comes before currency, and currency before words.
+ */
+enum TotalSign {
+    /** The file's own total line states the sum of its rows. */
+    OWN_TOTAL(8),
+    /** It is a price times a quantity. */
+    PRODUCT(4),
+    /** Its header or its cells name a currency. */
+    CURRENCY(2),
+    /** Its header names an amount, a quantity or counted events; in snapshots also a stock or a running count. */
+    WORD(1),
+    /** A discount, a fine, a fee or a tax. It is added up, but comes after all other sums. */
+    SIDE_AMOUNT(-16);
+
+    private final int weight;
+
+    TotalSign(int weight) {
+        this.weight = weight;
+    }
+
+    static int score(Set<TotalSign> signs) {
+        return signs.stream().mapToInt(sign -> sign.weight).sum();
+    }
+}
