@@ -1,6 +1,7 @@
 package io.landfall.engine.parsing;
 
 import io.landfall.contract.message.Message;
+import io.landfall.engine.manifest.CellEdit;
 import io.landfall.engine.manifest.Corrections;
 import io.landfall.format.csv.FieldSink;
 import io.landfall.format.text.EightBytes;
@@ -48,6 +49,7 @@ public final class SliceBatch implements FieldSink {
     private final List<@Nullable Supplier<String>> raws = new ArrayList<>();
 
     private Corrections corrections = Corrections.NONE;
+    private Map<CellEdit, String> beneathCarried = Map.of();
     private long firstRow;
     private int capacity;
     private int rows;
@@ -87,6 +89,7 @@ public final class SliceBatch implements FieldSink {
         ascii = false;
         malformed.clear();
         corrections = Corrections.NONE;
+        beneathCarried = Map.of();
     }
 
     /** The block that the rows lie in, if it is one that is used again. */
@@ -229,8 +232,14 @@ public final class SliceBatch implements FieldSink {
                         faults.computeIfAbsent(to, any -> new HashMap<>()).put(column, reason));
     }
 
-    void correctedBy(Corrections made) {
+    void correctedBy(Corrections made, Map<CellEdit, String> beneath) {
         corrections = made;
+        beneathCarried = beneath;
+    }
+
+    /** What the file has in each cell whose first correction was carried over from another version, by that correction. */
+    public Map<CellEdit, String> beneathCarried() {
+        return beneathCarried;
     }
 
     /** The corrections of the file. Validation makes their replacements and leaves out their dropped rows. */

@@ -75,6 +75,7 @@ public final class AuditBatch {
                                 typed.rowsSkipped(),
                                 amounts.stream()
                                         .map(column -> UnstoredAmounts.of(batch, dropped, column, cells)
+                                                .add(UnstoredAmounts.overruled(batch, column, cells))
                                                 .add(BatchSums.corrected(batch, column)
                                                         .withPoint()))
                                         .toList())));

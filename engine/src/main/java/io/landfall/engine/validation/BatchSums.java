@@ -101,7 +101,7 @@ final class BatchSums {
         return sum.signum() == 0 ? ColumnSum.NONE : new ColumnSum(sum, sum, 0, sum.scale(), 0);
     }
 
-    private static Optional<BigDecimal> number(String value) {
+    static Optional<BigDecimal> number(String value) {
         return value.isEmpty() ? Optional.of(BigDecimal.ZERO) : PlainValues.number(value);
     }
 }

@@ -7,6 +7,7 @@ import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.Total;
 import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.check.UnstoredRows.Held;
+import io.landfall.engine.manifest.CellEdit;
 import io.landfall.engine.parsing.RangeContext;
 import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.format.record.Row;
@@ -77,6 +78,26 @@ final class UnstoredAmounts {
                         held(batch, readable, column, field, cells, row -> 1).amount())
                 .findFirst()
                 .orElse(BigDecimal.ZERO);
+    }
+
+    /** What the sender has changed in the cells of a column whose corrections come from an earlier version, and still hold. */
+    static BigDecimal overruled(SliceBatch batch, int column, CellCheck cells) {
+        String name = batch.context().contract().columns().get(column).name();
+        BigDecimal sum = BigDecimal.ZERO;
+        for (Map.Entry<CellEdit, String> cell : batch.beneathCarried().entrySet()) {
+            CellEdit edit = cell.getKey();
+            Optional<BigDecimal> now =
+                    edit.column().equals(name) ? amount(cell.getValue(), column, cells) : Optional.empty();
+            Optional<BigDecimal> before = BatchSums.number(edit.from());
+            // A statement takes the correction of a rejected row for what the file has.
+            Optional<BigDecimal> stated = edit.author().reason().isEmpty() ? BatchSums.number(edit.to()) : before;
+            if (now.isPresent()
+                    && stated.isPresent()
+                    && before.filter(old -> old.compareTo(now.get()) == 0).isEmpty()) {
+                sum = sum.add(now.get().subtract(stated.get()));
+            }
+        }
+        return sum;
     }
 
     /** The columns of figures that are wanted, each with its last field: a cross table has several. */
