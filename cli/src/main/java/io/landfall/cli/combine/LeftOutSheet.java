@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sheet of the lines that were left out, with their cells. What may be lost stands first. Replaced rows and other tables have one
+ * The sheet of the lines that were left out, with their cells. What may be lost stands first. Replaced files and other tables have one
  * line for each file; rejected rows have their own workbook.
  */
 final class LeftOutSheet {
@@ -31,12 +31,17 @@ final class LeftOutSheet {
     /** They are kept in memory, since the widest decides the header. */
     private static final int MAX_LINES = 100_000;
 
+    /** Exports that overlap may have more replaced rows than rows that count. */
+    private static final int MAX_REPLACED = 10_000;
+
     private static final int MAX_CELLS = 1_000;
     private static final MathContext SHOWN_DIGITS = new MathContext(15);
+
+    /** The kinds only give the widths. */
     private static final List<Heading> PLACE = List.of(
             new Heading("File", Heading.Kind.INSTANT),
-            new Heading("Sheet", Heading.Kind.OTHER),
             new Heading("Line", Heading.Kind.DAY),
+            new Heading("Sheet", Heading.Kind.OTHER),
             new Heading("Reason", Heading.Kind.INSTANT));
 
     private LeftOutSheet() {}
@@ -52,6 +57,7 @@ final class LeftOutSheet {
 
     static void write(LeftOut leftOut, RowsWorkbook workbook) throws IOException {
         List<LeftOut.Line> lines = new ArrayList<>(leftOut.first(MAX_LINES, any -> true));
+        lines.addAll(leftOut.replaced(MAX_REPLACED));
         lines.sort(Comparator.comparing(LeftOut.Line::kind));
         int width = Math.min(
                 MAX_CELLS,
@@ -69,8 +75,8 @@ final class LeftOutSheet {
         Row row = line.row();
         @Nullable Object[] cells = new Object[PLACE.size() + Math.min(MAX_CELLS, row.extent())];
         cells[0] = line.file().name();
-        cells[1] = line.sheet().isEmpty() ? null : line.sheet();
-        cells[2] = row.line();
+        cells[1] = row.line();
+        cells[2] = line.sheet().isEmpty() ? null : line.sheet();
         cells[3] = ShownStatement.called(line.kind()).english();
         for (int at = PLACE.size(); at < cells.length; at++) {
             cells[at] = value(row, at - PLACE.size());

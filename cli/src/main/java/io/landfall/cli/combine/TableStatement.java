@@ -47,8 +47,8 @@ final class TableStatement {
                 .filter(figure -> figure.unit().isEmpty())
                 .forEach(figure -> figure.total()
                         .ifPresent(total -> sums.put(figure.measure().column(), total)));
-        StatedFiles files = StatedFiles.of(history.state(), rules, Days.ALL)
-                .withUnread(without(remarks.waiting, otherFiles), without(remarks.refused, otherFiles));
+        StatedFiles files =
+                StatedFiles.of(history.state(), rules, Days.ALL).withUnreadable(without(remarks.refused, otherFiles));
         Map<String, LedgerEntry> entries = new HashMap<>(history.entries(files.versions().stream()
                 .filter(version -> !counting.containsKey(version.id()))
                 .toList()));
@@ -67,7 +67,7 @@ final class TableStatement {
                 .filter(measure -> !Table.hasOneUnit(figures, measure))
                 .map(Measure::column)
                 .collect(Collectors.toSet());
-        return new LeftOut(store, contract, join.finish(mixed), entries);
+        return new LeftOut(store, contract, join.finish(mixed), entries, counting);
     }
 
     private static Set<String> without(Map<String, String> byFile, Set<String> otherFiles) {

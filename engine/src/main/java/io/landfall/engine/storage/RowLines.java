@@ -1,10 +1,15 @@
 package io.landfall.engine.storage;
 
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.reading.Statement;
 import io.landfall.engine.parsing.SliceBatch;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /** Where the rows of a file begin in it, which its parts don't store. Rows on consecutive lines take no space. */
@@ -46,6 +51,22 @@ public final class RowLines {
         if (sheets.isEmpty() || !sheets.lastEntry().getValue().equals(sheet)) {
             sheets.put(row, sheet);
         }
+    }
+
+    /** Where some rows begin, for a file that is no container of several. */
+    public List<Statement.Place> places(RowSet rows) {
+        Map<String, StringJoiner> spans = new LinkedHashMap<>();
+        for (RowSet.Run run : rows.runs()) {
+            for (long row = run.first(); row <= run.last(); row = nextBreak(row)) {
+                long last = Math.min(run.last(), nextBreak(row) - 1);
+                spans.computeIfAbsent(sheet(row), any -> new StringJoiner(","))
+                        .add(line(row) + (last == row ? "" : "-" + line(last)));
+            }
+        }
+        return spans.entrySet().stream()
+                .map(sheet ->
+                        new Statement.Place(0, sheet.getKey(), sheet.getValue().toString()))
+                .toList();
     }
 
     /** Whether its rows are on several sheets. */

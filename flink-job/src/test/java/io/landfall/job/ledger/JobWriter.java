@@ -63,6 +63,8 @@ final class JobWriter implements HistoryWriter {
     private final Map<Integer, String> texts = new HashMap<>();
     private final Map<String, Content> sentByHash = new HashMap<>();
     private final Map<FileRef, Content> stored = new HashMap<>();
+    private final Map<String, String> textsByHash = new HashMap<>();
+    private final HistoryStatements statements;
     private int commands;
 
     JobWriter(Path folder, Document contract, Connection duckDb) throws IOException {
@@ -70,6 +72,7 @@ final class JobWriter implements HistoryWriter {
         this.job = new DirectJob(inbox, folder, Progress.NONE);
         this.dataset = job.apply(contract).dataset();
         this.duckDb = duckDb;
+        this.statements = new HistoryStatements(job.store(), textsByHash);
     }
 
     @Override
@@ -82,7 +85,9 @@ final class JobWriter implements HistoryWriter {
     @Override
     public void put(String path, Content content, int modified) throws Exception {
         String text = texts.computeIfAbsent(content.bytes(), number -> content.csv() + "\n".repeat(number));
-        sentByHash.putIfAbsent(Sha256.hex(text.getBytes(StandardCharsets.UTF_8)), content);
+        String hash = Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
+        sentByHash.putIfAbsent(hash, content);
+        textsByHash.put(hash, text);
         Path file = inbox.resolve(path);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
@@ -226,6 +231,7 @@ final class JobWriter implements HistoryWriter {
                 .as("unsettled paths")
                 .isEmpty();
 
+        statements.assertAddsUp(job.contract(dataset), folded);
         boolean hasSameKey = job.contract(dataset).arrival().publish().sameKey().isPresent();
         List<Version> counting = folded.versions().stream()
                 .filter(version -> hasSameKey ? version.status() == Decision.Status.ACCEPTED : folded.rows(version) > 0)

@@ -61,6 +61,9 @@ public record StatedFiles(Days days, List<File> files, List<String> waiting, Lis
                 (place.outcome() == Place.Outcome.ASKS ? waiting : unreadable).add(name);
             } else if (place.outcome() == Place.Outcome.READ && !place.gone()) {
                 state.version(place.version())
+                        .filter(held -> held.status() == Status.WAITING && rules.touches(held, days))
+                        .ifPresent(held -> waiting.add(name));
+                state.version(place.version())
                         .filter(held -> held.status() != Status.WAITING && !GONE.contains(held.status()))
                         .filter(held -> !(state.counts(held) && held.path().equals(id)) && touches(rules, held, days))
                         .ifPresent(held -> files.add(new File(name, id, held, false, 0, isWithin(rules, held, days))));
@@ -70,9 +73,11 @@ public record StatedFiles(Days days, List<File> files, List<String> waiting, Lis
         return new StatedFiles(days, List.copyOf(files), sorted(waiting), sorted(unreadable));
     }
 
-    /** With other names of the files that were not read. */
-    public StatedFiles withUnread(Set<String> waiting, Set<String> unreadable) {
-        return new StatedFiles(days, files, sorted(List.copyOf(waiting)), sorted(List.copyOf(unreadable)));
+    /** With further files that can't be read, and of which the state does not know. */
+    public StatedFiles withUnreadable(Set<String> names) {
+        List<String> all = new ArrayList<>(unreadable);
+        all.addAll(names);
+        return new StatedFiles(days, files, waiting, sorted(all));
     }
 
     /** Each once, although copies share it. */
