@@ -66,6 +66,7 @@
   @template.home.decisions(texts = texts, all = List.of(needs), isKnown = needs.table().isPresent())
   @if(ZoneRequest.of(contract).isPresent())<div id="zone" data-load="${home}/zone"></div>@endif
   @if(contract.series().isPresent() && needs.files().stream().anyMatch(each -> each.file().known().doubt().isPresent()))<div id="series" data-load="${home}/series"></div>@endif
+  @if(filled.isPresent())@template.statement.onOverview(texts = texts, table = filled.get())@endif
   @if(hasTotals)
     @if(!contract.overview().summaries().figures().isEmpty())<section id="figures" data-load="${home}/figures"></section>@endif
     @if(filled.isPresent() && !filled.get().totals().summed().lines().isEmpty())@template.formLines(texts = texts, table = filled.get())@endif

@@ -92,6 +92,10 @@
           <ul>@template.period.files(texts = texts, contract = contract, files = view.settled(), questions = questions)</ul>
         </details>
       @endif
+      @if(!view.files().isEmpty())
+        <h3>${texts.get("statement.title")}</h3>
+        <div id="statement" data-load="${address}/statement?from=${period.first().toString()}&amp;to=${period.last().toString()}"></div>
+      @endif
       <p class="actions">
         @if(view.closed().isEmpty())
           <button class="main admins" data-post="${address}/periods/${period.id()}/close" data-confirm="${open > 0 ? texts.get("periods.close.sure", title) : ""}">${texts.get("periods.close", title)}</button>

@@ -36,6 +36,7 @@ import io.landfall.bot.overview.FindNeeds;
 import io.landfall.bot.overview.HomePage;
 import io.landfall.bot.overview.OverviewPages;
 import io.landfall.bot.period.PeriodPages;
+import io.landfall.bot.period.StatementPages;
 import io.landfall.bot.picture.PicturePages;
 import io.landfall.bot.question.QuestionPages;
 import io.landfall.bot.rejects.RejectPages;
@@ -91,15 +92,7 @@ final class WebFeatures {
                 new AuditPage(parts.datasets, parts.audits),
                 this::addLinks,
                 new HistoryPages(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
-                new PeriodPages(
-                        parts.database,
-                        parts.datasets,
-                        parts.histories,
-                        parts.totals,
-                        parts.files,
-                        parts.reports,
-                        parts.webCommands,
-                        parts.clock),
+                this::addPeriods,
                 new VersionActions(parts.datasets, parts.histories, parts.hdfs, parts.webCommands),
                 this::addUploadsAndTokens,
                 new DeliveryPage(parts.database, parts.datasets, parts.totals, parts.clock),
@@ -177,6 +170,20 @@ final class WebFeatures {
                                 parts.mails.areOn(),
                                 parts.clock))
                 .forEach(pages -> pages.addTo(routes));
+    }
+
+    private void addPeriods(JavalinDefaultRoutingApi routes) {
+        new PeriodPages(
+                        parts.database,
+                        parts.datasets,
+                        parts.histories,
+                        parts.totals,
+                        parts.files,
+                        parts.reports,
+                        parts.webCommands,
+                        parts.clock)
+                .addTo(routes);
+        new StatementPages(parts.datasets, parts.histories, parts.totals, parts.hdfs).addTo(routes);
     }
 
     private void addHome(JavalinDefaultRoutingApi routes) {

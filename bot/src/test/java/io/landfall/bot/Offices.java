@@ -152,13 +152,17 @@ final class Offices implements AutoCloseable {
 
     /** Seals and publishes a file of equal rows. */
     FileRef store(String name, String sender, String day, int rows, double amount) {
-        FileRef file = seal(name, sender, rows);
+        return publish(seal(name, sender, rows), sender, day, rows, amount);
+    }
+
+    /** Publishes equal rows of a file. */
+    FileRef publish(FileRef file, String sender, String day, int rows, double amount) {
         files++;
         sql(
                 "insert into landfall.files values (?, ?, ?, ?, 1, 'sealed', ?, 0, now(), ?, '1.0.0', now())",
                 files,
                 DATASET,
-                name,
+                file.name(),
                 file.fileId(),
                 rows,
                 lone.clock.instant());

@@ -20,9 +20,10 @@ public record Cell(File file, Optional<Span> days, String unit, long rows, boole
      * A version that counts.
      *
      * @param number identifies it; in PostgreSQL its {@code _file}
+     * @param key that of the generation with its rows
      * @param sender as the contract calls it today; empty if it is unknown
      */
-    public record File(int number, String fileId, String sender, Instant arrived, boolean hasRejects) {}
+    public record File(int number, String fileId, String key, String sender, Instant arrived, boolean hasRejects) {}
 
     /** The total of some cells of one unit. */
     public static Total total(Collection<Cell> cells) {

@@ -28,7 +28,8 @@ public final class RowTotals {
 
     private static final String WITH_FILES = """
             SELECT cells.*, coalesce(file_id, '') AS file_id, coalesce(sender.value, '') AS sender,
-                   coalesce(arrived_at, sealed_at, now()) AS arrived, rejected
+                   coalesce(arrived_at, sealed_at, now()) AS arrived, rejected,
+                   coalesce(file_id || '-g' || generation, '') AS file_key
             FROM (%s) AS cells (_file)
             LEFT JOIN landfall.files USING (_file)
             LEFT JOIN landfall.parameters sender ON sender._file = cells._file AND sender.name = ?""";
@@ -172,6 +173,7 @@ public final class RowTotals {
                 new Cell.File(
                         row.getInt("_file"),
                         row.getString("file_id"),
+                        row.getString("file_key"),
                         sender,
                         Transaction.instant(row, "arrived").orElseThrow(),
                         row.getLong("rejected") > 0),

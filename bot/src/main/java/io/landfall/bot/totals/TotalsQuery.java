@@ -105,7 +105,13 @@ final class TotalsQuery {
             String sender = contract.senders().nameOf(version.sender());
             LocalDate day = rules.day(version);
             cells.add(new Cell(
-                    new Cell.File(cells.size(), version.path(), sender, known.getKey(), known.getValue()),
+                    new Cell.File(
+                            cells.size(),
+                            version.path(),
+                            version.stored().file().key(),
+                            sender,
+                            known.getKey(),
+                            known.getValue()),
                     Optional.of(new Span(day.atStartOfDay(), day.atStartOfDay())),
                     "",
                     rows,
