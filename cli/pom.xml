@@ -63,6 +63,10 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
+      <artifactId>landfall-audit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
       <artifactId>landfall-deployer</artifactId>
     </dependency>
     <dependency>

@@ -112,7 +112,12 @@ final class CombineFolder {
                 String dataset = contract.dataset();
                 History history = History.read(job.store(), dataset);
                 List<LedgerEntry> newest = new Ledger(job.store()).newest(dataset);
-                remarks.add(contract, given.isEmpty(), history.state(), newest);
+                remarks.add(
+                        contract,
+                        given.isEmpty(),
+                        history.state(),
+                        newest,
+                        new AuditedFolder(contract, history.state(), job.store(), !interview.recommends()));
                 if (interview.recommends()) {
                     newest.forEach(entry -> remarks.addUnconfirmed(
                             entry, interview.recommended(entry.file().name())));

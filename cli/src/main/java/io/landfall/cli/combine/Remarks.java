@@ -132,13 +132,21 @@ final class Remarks {
     }
 
     /** Adds the files of a dataset. No one has seen what a drafted contract declares, so differences from that get no note. */
-    void add(DatasetContract contract, boolean isDrafted, DatasetState state, List<LedgerEntry> newest) {
+    void add(
+            DatasetContract contract,
+            boolean isDrafted,
+            DatasetState state,
+            List<LedgerEntry> newest,
+            AuditedFolder audit) {
         DatasetChecks all = new DatasetChecks(state, contract);
         for (LedgerEntry entry : newest) {
             Place place = state.place(entry.file().fileId()).orElseThrow();
             if (place.outcome() == Place.Outcome.READ) {
                 Version version = state.version(place.version()).orElseThrow();
                 add(state, place, version, entry, all.of(version, entry.checks(), entry.codedNotes()), isDrafted);
+                if (version.path().equals(place.file().fileId())) {
+                    addAudit(entry.file().name(), state, version, audit);
+                }
             } else {
                 (entry.question().isPresent() ? waiting : refused)
                         .put(
@@ -149,6 +157,18 @@ final class Remarks {
                                                 entry.failure().orElseThrow().message()));
             }
         }
+    }
+
+    private void addAudit(String name, DatasetState state, Version version, AuditedFolder audit) {
+        if (!waiting.containsKey(name)
+                && !(state.counts(version) && state.ended(version.id()).isEmpty())) {
+            leftOut.putIfAbsent(name, audit.whyEnded(version));
+        }
+        audit.faults(version).forEach(fault -> warnings.merge(name, fault.english(), (own, more) -> own + "; " + more));
+        checks.computeIfPresent(
+                name,
+                (any, known) -> new CheckList(Stream.concat(known.checks().stream(), audit.checks(version).stream())
+                        .toList()));
     }
 
     private void add(
@@ -163,18 +183,14 @@ final class Remarks {
             leftOut.put(name, "a copy of " + version.name());
         } else if (status == FileStatus.WAITS) {
             waiting.put(name, version.decision().doubt().orElseThrow().text().english());
-        } else if (!state.counts(version)) {
-            leftOut.put(
-                    name, status == FileStatus.LEFT_OUT ? "left out by an answer" : "other files count in its place");
-        } else {
+        } else if (status == FileStatus.LEFT_OUT) {
+            leftOut.put(name, "left out by an answer");
+        } else if (state.counts(version)) {
             if (status == FileStatus.AMBER || !checked.failures().isEmpty()) {
                 warnings.put(name, Message.all(doubts).english());
             }
             if (drafted.containsKey(name)) {
                 warnings.merge(name, drafted.get(name), (own, draft) -> own + "; " + draft);
-            }
-            if (!state.ended(version.id()).isEmpty()) {
-                leftOut.put(name, "some of its rows count in other files");
             }
             checks.put(name, checked);
             notes.put(

@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -145,6 +147,39 @@ class CombineChecksTest {
         assertThat(Files.readString(root.resolve("all.csv")))
                 .contains("South 2026-03 corrected.csv")
                 .doesNotContain("South 2026-03.csv");
+    }
+
+    private void writeExport(String name, int firstDay, int lastDay, String goods) throws IOException {
+        Files.createDirectories(root.resolve("in"));
+        Files.writeString(
+                root.resolve("in").resolve(name),
+                IntStream.rangeClosed(firstDay, lastDay)
+                        .mapToObj(day -> "2026-03-" + day + "," + goods + " " + day + "," + (goods.length() * 100 + day)
+                                + ".50\n")
+                        .collect(Collectors.joining("", "Day,Goods,Amount\n", "")));
+    }
+
+    @Test
+    void namesRowsThatEndWithoutASuccessor() throws IOException {
+        writeExport("a.csv", 10, 19, "Wool");
+        writeExport("b.csv", 10, 21, "Linen");
+
+        String out = combine("in", "--out", "all.csv", "--series", "cumulative", "--sum", "Amount", "--yes");
+
+        // 410.50 to 419.50
+        assertThat(out)
+                .contains("a.csv: 10 of its rows (Amount 4150) do not count, and no row of another file takes their")
+                .doesNotContain("count in its place");
+    }
+
+    @Test
+    void saysThatRowsCountInOtherFilesIfTheyDo() throws IOException {
+        writeExport("a.csv", 10, 19, "Wool");
+        writeExport("b.csv", 15, 24, "Wool");
+
+        assertThat(combine("in", "--out", "all.csv", "--yes"))
+                .contains("a.csv: some of its rows count in other files")
+                .doesNotContain("no row of another file");
     }
 
     private String combine(String... arguments) {

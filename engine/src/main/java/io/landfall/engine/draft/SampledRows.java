@@ -1,14 +1,17 @@
 package io.landfall.engine.draft;
 
+import io.landfall.audit.folder.FolderRows;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.cell.CorrectedRow;
+import io.landfall.engine.history.AuditFolder;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.VersionRows;
 import io.landfall.engine.history.rows.RowShape;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -23,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The rows that a draft has read, for a trial. They have no corrections, marks or damage, and effects count only rows. */
-final class SampledRows implements VersionRows {
+final class SampledRows implements VersionRows, AuditFolder.Source {
     private final Rules rules;
     private final RowShape shape;
     private final Map<String, SeenFile> files;
@@ -70,10 +73,23 @@ final class SampledRows implements VersionRows {
                 });
     }
 
-    private RowSet rows(Version version, IntPredicate holds) {
+    private RowSet where(Version version, IntPredicate holds) {
         RowSet.Builder rows = new RowSet.Builder();
         IntStream.range(0, file(version).size()).filter(holds).forEach(row -> rows.add(row + 1L));
         return rows.build();
+    }
+
+    /** A trial weighs rows, so they have no amounts. */
+    @Override
+    public FolderRows rows(Version version, RowSet ended) {
+        SeenFile file = file(version);
+        long[] days = new long[file.size()];
+        BitSet indexes = new BitSet();
+        for (int row = 0; row < days.length; row++) {
+            days[row] = file.day(row).map(LocalDate::toEpochDay).orElse(FolderRows.NO_DAY);
+            indexes.set(row, ended.contains(row + 1L));
+        }
+        return shape.forAudit(name -> file.hashes(List.of(name)), days, new double[days.length], indexes);
     }
 
     @Override
@@ -130,9 +146,9 @@ final class SampledRows implements VersionRows {
         Arrays.stream(partners).filter(row -> row >= 0).forEach(paired::set);
         return new Shared(
                 other.id(),
-                rows(version, row -> partners[row] >= 0),
-                rows(other, paired::get),
-                rows(version, row -> partners[row] >= 0 && mine[row] == theirs[partners[row]]),
+                where(version, row -> partners[row] >= 0),
+                where(other, paired::get),
+                where(version, row -> partners[row] >= 0 && mine[row] == theirs[partners[row]]),
                 version.facts().span().isPresent());
     }
 
@@ -140,11 +156,11 @@ final class SampledRows implements VersionRows {
     public RowSet within(Version version, Span span) {
         SeenFile file = file(version);
         if (file.span().isEmpty()) {
-            return rows(
+            return where(
                     version,
                     row -> version.facts().span().filter(span::overlaps).isPresent());
         }
-        return rows(
+        return where(
                 version,
                 row -> file.day(row)
                         .map(day -> span.covers(new Span(day.atStartOfDay(), day.atStartOfDay())))

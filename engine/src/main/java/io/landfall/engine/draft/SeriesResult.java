@@ -1,5 +1,6 @@
 package io.landfall.engine.draft;
 
+import io.landfall.audit.folder.FolderFinding;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
@@ -10,6 +11,7 @@ import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
+import io.landfall.engine.history.AuditFolder;
 import io.landfall.engine.history.MovedStart;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.SeriesTrial;
@@ -25,8 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** What a candidate makes of some files, and how well that fits the evidence. */
@@ -73,9 +73,15 @@ final class SeriesResult {
                     RowSet.ALL.minus(trial.state().ended(version.id())));
         }
         this.doubts = trial.doubts();
+        List<FolderFinding> findings = new AuditFolder(rules, trial.state(), false)
+                .findings(rows).stream()
+                        .filter(finding -> finding.kind() != FolderFinding.Kind.LOST
+                                || !mayHaveUnreadSuccessors(Objects.requireNonNull(byId.get(finding.file())), pairs))
+                        .toList();
         this.score = evidence
                 + SeriesSign.DOUBTS.times(shareOfDoubts(false))
-                + SeriesSign.LOST_ROWS.times(lost(pairs))
+                + SeriesSign.LOST_ROWS.times(share(findings, FolderFinding.Kind.LOST, byId))
+                + SeriesSign.DOUBLED_ROWS.times(share(findings, FolderFinding.Kind.TWICE, byId))
                 + SeriesSign.DROPPED_ROWS.when(pairs.stream().anyMatch(this::keepsDropped))
                 - pairs.stream().mapToDouble(this::mistake).max().orElse(0);
     }
@@ -154,30 +160,25 @@ final class SeriesResult {
                         || MovedStart.isBetween(version(pair.earlier()), version(pair.later()), versions::values));
     }
 
-    private double lost(List<FilePair> pairs) {
-        By identity = rules.key().isEmpty() ? By.LABELS : By.KEY;
-        Set<Long> anywhere = files.stream()
-                .flatMap(file -> {
-                    long[] hashes = rows.hashes(file, identity);
-                    return counted(file).mapToObj(row -> hashes[row]);
-                })
-                .collect(Collectors.toSet());
-        double most = 0;
-        for (SeenFile file : files) {
-            long[] hashes = rows.hashes(file, identity);
-            long lost = IntStream.range(0, file.size())
-                    .filter(row -> !anywhere.contains(hashes[row]))
-                    .count();
-            if (lost > 0 && pairs.stream().noneMatch(pair -> supersedes(pair, file))) {
-                most = Math.max(most, 0.5 + 0.5 * lost / file.size());
-            }
-        }
-        return most;
+    /** Half for any such rows, and half by their share in the file that has the most. */
+    private static double share(List<FolderFinding> findings, FolderFinding.Kind kind, Map<String, SeenFile> byId) {
+        return findings.stream()
+                .filter(finding -> finding.kind() == kind)
+                .mapToDouble(finding -> 0.5
+                        + 0.5
+                                * (double) finding.rows()
+                                / Objects.requireNonNull(byId.get(finding.file()))
+                                        .size())
+                .max()
+                .orElse(0);
     }
 
-    private static boolean supersedes(FilePair pair, SeenFile file) {
-        return (file.equals(pair.earlier()) || (file.equals(pair.later()) && !pair.endsLater()))
-                && pair.repeated(file) >= MAY_BE_WHOLE;
+    /** Whether successors may be in the unread rows of a file that repeats most of what was read of their common days. */
+    private static boolean mayHaveUnreadSuccessors(SeenFile file, List<FilePair> pairs) {
+        return pairs.stream()
+                .filter(pair -> !pair.earlier().isWhole() || !pair.later().isWhole())
+                .anyMatch(pair -> (file.equals(pair.earlier()) || (file.equals(pair.later()) && !pair.endsLater()))
+                        && pair.repeated(file) >= MAY_BE_WHOLE);
     }
 
     double score() {

@@ -53,8 +53,10 @@ enum SeriesSign {
     EXPECTED_SPANS(6),
     /** By the share of files with a doubt whose answer ends rows. */
     DOUBTS(-3),
-    /** Half for any row that counts nowhere although no whole later version has dropped it, and half by their share in a file. */
+    /** The audit finds rows that have ended without a successor or an explanation. */
     LOST_ROWS(-8),
+    /** The audit finds equal rows that count twice. That weighs less than a loss, since equal rows may be two records. */
+    DOUBLED_ROWS(-2),
     /** Rows count on that a whole later version has dropped. */
     DROPPED_ROWS(-4),
     /** Only among equal results: a kind under which a later file ends no rows of another date unasked. It outweighs one doubt. */

@@ -1,10 +1,12 @@
 package io.landfall.engine.history.rows;
 
+import io.landfall.audit.folder.FolderRows;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
@@ -13,6 +15,7 @@ import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.validation.TypedBatch;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -171,6 +175,25 @@ public final class RowShape {
     /** The columns of {@link By#VALUES}. */
     public List<String> compared() {
         return compared;
+    }
+
+    /** Rows for the audit of a folder, given the cells of each {@linkplain #compared compared} column. */
+    public FolderRows forAudit(Function<String, long[]> cells, long[] days, double[] amounts, BitSet ended) {
+        Predicate<String> isTime = name -> time.equals(Optional.of(name));
+        // Two rigs may record at the same time, so only all its values identify a reading.
+        boolean areReadings = Recording.of(contract).isPresent();
+        return new FolderRows(
+                days,
+                rules.key().stream().map(cells).toList(),
+                labels.stream().filter(isTime).map(cells).toList(),
+                (areReadings ? compared : labels)
+                        .stream().filter(isTime.negate()).map(cells).toList(),
+                compared.stream()
+                        .filter(name -> !areReadings && !numberedLabels.contains(name) && !isTime.test(name))
+                        .map(cells)
+                        .toList(),
+                amounts,
+                ended);
     }
 
     /** A few of the compared columns. Rows that differ in these are not equal. */
