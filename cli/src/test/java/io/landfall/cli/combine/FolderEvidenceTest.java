@@ -133,6 +133,15 @@ class FolderEvidenceTest {
     }
 
     @Test
+    void aRateThatEndsIsNotGuessedToBeANewAmount() throws IOException {
+        write("visits 2026-01", "Day,Town,Visits,Share per 1000\n2026-01-05,Ayr,70,4.5\n2026-01-06,Ely,90,6.1\n");
+        write("visits 2026-02", "Day,Town,Visits,Amount\n2026-02-05,Ayr,75,47000.10\n2026-02-06,Ely,95,52000.20\n");
+
+        assertThat(combine().get("questions")).isEmpty();
+        assertThat(result()).startsWith("Day,Town,Visits,Share per 1000,Amount");
+    }
+
+    @Test
     void aStraySpaceInASortedListMakesNoPart() throws IOException {
         write(
                 "towns",

@@ -312,7 +312,8 @@ public final class HeaderHistory {
                         changing.get(later),
                         names.get(earlier).likeness(names.get(later)),
                         ends.get(earlier).likeness(starts.get(later)));
-                if (pair.evidence() + Likeness.IN_PLACE.weight >= Likeness.LIKELY || pair.maySplitSum()) {
+                boolean mayBeGuessed = pair.maySplitSum() && names.get(earlier).isRate() == names.get(later).isRate();
+ if (pair.evidence() + Likeness.IN_PLACE.weight >= Likeness.LIKELY || mayBeGuessed) {
                     pairs.add(pair);
                     Stream.of(pair.earlier, pair.later)
                             .forEach(track -> pairsOfTrack

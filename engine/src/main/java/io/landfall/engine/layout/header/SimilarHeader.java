@@ -83,6 +83,11 @@ final class SimilarHeader {
                 || (!base.isEmpty() && !other.base.isEmpty() && !base.equals(other.base));
     }
 
+    /** Whether it names a percentage, or a number per thousand or the like. */
+    boolean isRate() {
+        return !base.isEmpty();
+    }
+
     private static boolean differ(List<String> some, List<String> others) {
         return !some.containsAll(others) && !others.containsAll(some);
     }
