@@ -114,7 +114,7 @@ final class SnapshotSigns {
         if (!hasWord && !isWordless && !staysByNature && !onlyGrow) {
             return; // the same items alone can't lead
         }
-        int[] partners = items(earlier, later);
+        int[] partners = items(earlier, later, rowsHaveOwnDates);
         int paired = SampledRows.count(partners);
         double share = paired / (double) Math.max(1, Math.max(earlier.size(), later.size()));
         double same = Math.max(0, Math.min(1, 4 * share - 1));
@@ -147,7 +147,7 @@ final class SnapshotSigns {
         List<String> time = earlier.file.time().stream().toList();
         long[] before = earlier.file.hashes(time);
         long[] after = later.file.hashes(time);
-        int[] partners = items(earlier.file, later.file);
+        int[] partners = items(earlier.file, later.file, false);
         int[] changed = FilePair.paired(partners)
                 .filter(row -> before[row] != after[partners[row]])
                 .toArray();
@@ -180,9 +180,9 @@ final class SnapshotSigns {
     }
 
     /** All texts may name an item, or one of them, since others such as a link or a rank may change with each export. */
-    private int[] items(SeenFile earlier, SeenFile later) {
+    private int[] items(SeenFile earlier, SeenFile later, boolean withTime) {
         List<String> labels = earlier.labelsLike(later).stream()
-                .filter(name -> rowsHaveOwnDates || !earlier.time().equals(Optional.of(name)))
+                .filter(name -> withTime || !earlier.time().equals(Optional.of(name)))
                 .toList();
         return Stream.concat(Stream.of(labels), labels.stream().map(List::of))
                 .distinct()

@@ -172,6 +172,19 @@ class SeriesChoiceTest implements Questions {
     }
 
     @Test
+    void findsTimesOfChangeAlsoIfTwoColumnsNameAnItem() throws IOException {
+        SourceFile[] files = each(
+                6,
+                n -> file("2025-08-1" + n + ".csv", "Depot,Bay,Changed,Amount", 1, 15, row -> {
+                    int day = n - (n + row) % 2;
+                    return "Depot " + row / 4 + ",Bay " + row % 4 + ",2025-08-" + (10 + day) + " 08:" + (10 + row) + ","
+                            + amount(row, day);
+                }));
+
+        assertThat(series(files)).isEqualTo("SNAPSHOTS FILE []");
+    }
+
+    @Test
     void choosesTheSameSeriesFromAllRowsOfLongExportsAsFromSamples() throws IOException {
         SourceFile[] files = each(
                 3,

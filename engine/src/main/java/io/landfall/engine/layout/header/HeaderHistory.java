@@ -312,8 +312,9 @@ public final class HeaderHistory {
                         changing.get(later),
                         names.get(earlier).likeness(names.get(later)),
                         ends.get(earlier).likeness(starts.get(later)));
-                boolean mayBeGuessed = pair.maySplitSum() && names.get(earlier).isRate() == names.get(later).isRate();
- if (pair.evidence() + Likeness.IN_PLACE.weight >= Likeness.LIKELY || mayBeGuessed) {
+                boolean mayBeGuessed = pair.maySplitSum()
+                        && names.get(earlier).isRate() == names.get(later).isRate();
+                if (pair.evidence() + Likeness.IN_PLACE.weight >= Likeness.LIKELY || mayBeGuessed) {
                     pairs.add(pair);
                     Stream.of(pair.earlier, pair.later)
                             .forEach(track -> pairsOfTrack
