@@ -202,7 +202,13 @@ final class Interview implements Questions {
                 return;
             }
             put.add(subject(next.get()));
-            put(job, next.get());
+            List<OpenQuestion> alike = Repetitions.like(next.get(), open, job);
+            if (put(job, next.get(), alike).equals(Optional.of(Question.REFUSE))) {
+                for (OpenQuestion other : alike) {
+
+                    Repetitions.leaveOut(other, job);
+                }
+            }
         }
     }
 
@@ -218,7 +224,9 @@ final class Interview implements Questions {
                 .toList();
     }
 
-    private void put(DirectJob job, OpenQuestion open) throws IOException, InterruptedException {
+    /** Returns the value of the answer that was carried out. {@code alike} are left out if its files are. */
+    private Optional<String> put(DirectJob job, OpenQuestion open, List<OpenQuestion> alike)
+            throws IOException, InterruptedException {
         Optional<Choice> known = open.question().choices().stream()
                 .filter(choice ->
                         choice.value().equals(ofDraft.get(open.question().text().english())))
@@ -226,7 +234,9 @@ final class Interview implements Questions {
         Map<String, String> hashes = hashes(job, open);
         Subject subject = new Subject(open.question(), List.copyOf(hashes.values()));
         Optional<KeptAnswer> kept = subject.answerIn(memory);
-        Optional<Choice> chosen = known.or(() -> decide(open.withoutCommand(terminal, "files"), subject));
+        List<String> lines = new ArrayList<>(open.withoutCommand(terminal, "files"));
+        Repetitions.inWords(alike).ifPresent(others -> lines.add("  " + Terminal.plain(others)));
+        Optional<Choice> chosen = known.or(() -> decide(lines, subject));
         hashes.forEach((name, hash) -> {
             if (kept.filter(earlier::has)
                     .filter(answer ->
@@ -254,7 +264,9 @@ final class Interview implements Questions {
                 decisions.add(
                         new Decision(open.text(), Optional.of(choice.label().english())));
             }
+            return refusal.isEmpty() ? Optional.of(choice.value()) : Optional.empty();
         }
+        return Optional.empty();
     }
 
     /** The hashes of the files that ask, by their names, and of the files that they are compared with. */

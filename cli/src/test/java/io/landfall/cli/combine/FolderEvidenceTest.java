@@ -155,6 +155,23 @@ class FolderEvidenceTest {
     }
 
     @Test
+    void secondDownloadsOfSeveralDaysAreLeftOutAfterOneQuestion() throws IOException {
+        for (int day = 1; day <= 9; day++) {
+            int first = 10 * day;
+            List<String> rows = IntStream.range(first, first + 8)
+                    .mapToObj(row -> "Stall " + row + "," + row + ".25\n")
+                    .toList();
+            write("fees 2026-03-0" + day + "-09-00-00", "Stall,Amount\n" + String.join("", rows));
+            if (day % 4 == 0) {
+                write("fees 2026-03-0" + day + "-15-00-00", "Stall,Amount\n" + String.join("", rows) + "\n");
+            }
+        }
+
+        assertThat(combine().get("questions")).hasSize(1);
+        assertThat(result().lines()).hasSize(1 + 9 * 8);
+    }
+
+    @Test
     void theSenderOfANameIsTheLastColumn() throws IOException {
         for (String shop : List.of("harbour", "station")) {
             for (int month = 1; month <= 3; month++) {
