@@ -140,6 +140,17 @@ class StatedTest {
         assertThat(errors()).containsSubsequence("Cod: 49", "Hake: 17", "2) Hake", "The total is 17 for Hake.");
     }
 
+    @Test
+    void theLargestRunningCountIsTheTotalOfSnapshots() throws IOException {
+        file("catch 2026-05.csv", "Bay,Deaths,Confirmed\nNorth,3,40\nSouth,9,75\n");
+        file("catch 2026-06.csv", "Bay,Deaths,Confirmed\nNorth,5,62\nSouth,11,90\n");
+        typed = Optional.of("\n");
+
+        combine(0, "--out all.parquet --series snapshots");
+
+        assertThat(errors()).contains("The totals are 152 for Confirmed");
+    }
+
     /** Each month's file has three boats with 1, 2 and 4 times its figure, so its sum is 7 times that. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -151,20 +151,24 @@ final class SummedColumns {
                 }));
     }
 
-    /** With equal scores, money comes before quantities, and then the words decide as in any contract. Without words, the largest sum does. */
+    /** With equal scores, money comes before quantities, and then the words decide as in any contract. Without such words, the largest sum does. */
     private String withLeader(String yaml, TotalRules rules) {
         List<String> byWords = ContractDraft.read(yaml).overview().sums();
         Comparator<ColumnDraft> order = Comparator.comparingInt(
                         (ColumnDraft column) -> -TotalSign.score(signs(column, rules)))
                 .thenComparing(column ->
                         SampledNumbers.namesQuantity(column) && !Vocabulary.occursIn(Meaning.AMOUNT, column.header()))
-                .thenComparingDouble(column -> hasWord(column, rules) ? 0 : -sample.size(column))
+                .thenComparingDouble(column -> isRanked(column) ? Double.NEGATIVE_INFINITY : -sample.size(column))
                 .thenComparingInt(column -> byWords.indexOf(column.name()));
         return those(column -> byWords.contains(column.name())).stream()
                 .min(order)
                 .filter(leader -> !leader.name().equals(byWords.get(0)))
                 .map(leader -> withOverview(yaml, overview -> overview.put("total", leader.name())))
                 .orElse(yaml);
+    }
+
+    private boolean isRanked(ColumnDraft column) {
+        return named.contains(column.name()) || SummedHeaders.isStock(header(column));
     }
 
     private static String withOverview(String yaml, Consumer<ObjectNode> change) {
