@@ -49,6 +49,7 @@ record Combined(int exitCode, JsonNode json, String table, String errors) {
         String name = folder.getFileName().toString();
         Path table = root.resolve(name + suffix + ".csv");
         Files.deleteIfExists(table);
+        Files.deleteIfExists(root.resolve(name + ".answers.odcs.yaml")); // each call is a first one
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
