@@ -137,6 +137,16 @@ class PeriodStatementTest {
     }
 
     @Test
+    void takesAFileWhoseDaysWereNotNotedByItsRows() throws Exception {
+        offices.store("early.csv", "North", "2026-01-12", 5, 7);
+        offices.store("old.csv", "North", "2026-02-12", 2, 7);
+
+        assertThat(words(FEBRUARY))
+                .contains("Counted 8 rows 1,215.00", "old.csv")
+                .doesNotContain("reconcile", "early.csv");
+    }
+
+    @Test
     @Tag("heavy")
     void fitsOnBothPagesInEachLanguage() throws Exception {
         words(FEBRUARY);

@@ -42,7 +42,9 @@ public record StatedFiles(Days days, List<File> files, List<String> waiting, Lis
         List<String> waiting = new ArrayList<>();
         List<String> unreadable = new ArrayList<>();
         for (Version version : state.versions()) {
-            if (state.counts(version) && touches(rules, version, days)) {
+            // An earlier release may not have noted the days of a file. Its rows then show where it belongs.
+            boolean mayHaveRows = state.rows(version) > 0 && rules.touches(version, days);
+            if (state.counts(version) && (mayHaveRows || touches(rules, version, days))) {
                 files.add(new File(
                         version.name(),
                         version.path(),
