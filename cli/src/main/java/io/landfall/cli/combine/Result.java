@@ -10,7 +10,10 @@ record Result(List<Table> tables, List<Interview.Decision> decisions, Remarks re
     }
 
     boolean hasFindings() {
-        return remarks.hasFindings() || tables.stream().anyMatch(table -> table.rejected() > 0);
+        return remarks.hasFindings()
+                || tables.stream()
+                        .anyMatch(table ->
+                                table.rejected() > 0 || !table.statement().reconciles());
     }
 
     boolean isComplete() {
