@@ -173,7 +173,10 @@ class ContractProblemsTest {
                         "format: dd.MM.yy\n        customProperties: [{property: landfall.firstYear, value: 30}]\n",
                         "'30' must be the first of the hundred years that two digits mean, such as 1930"),
                 mistake("landfall.csv", "landfal.csv", "did you mean landfall.csv?"),
-                mistake("landfall.csv", "landfall.dialect", "it supports landfall.after, landfall.answers, landfall.checksum"),
+                mistake(
+                        "landfall.csv",
+                        "landfall.dialect",
+                        "it supports landfall.after, landfall.answers, landfall.checksum"),
                 mistake("landfall.csv", "landfall.report", "landfall.report is declared twice; keep one"),
                 mistake("'**/room-*.csv'", "'[room'", "'[room' is not a glob: "),
                 mistake("'**/room-*.csv'", "'../*.csv'", "must match paths below the dataset's folder"),
