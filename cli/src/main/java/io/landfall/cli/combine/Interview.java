@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -271,7 +272,7 @@ final class Interview implements Questions {
 
     /** The hashes of the files that ask, by their names, and of the files that they are compared with. */
     private static Map<String, String> hashes(DirectJob job, OpenQuestion open) throws IOException {
-        Map<String, String> hashes = new HashMap<>();
+        Map<String, String> hashes = new LinkedHashMap<>();
         Ledger ledger = new Ledger(job.store());
         for (FileRef file : open.files()) {
             ledger.newest(open.dataset(), file.fileId()).ifPresent(entry -> hashes.put(file.name(), entry.sha256()));

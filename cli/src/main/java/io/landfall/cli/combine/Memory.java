@@ -7,14 +7,17 @@ import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.internal.answer.KeptAnswer;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.json.Json;
+import io.landfall.contract.text.Sha256;
 import io.landfall.engine.draft.Stated;
 import io.landfall.engine.draft.Stated.Relation;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,14 +31,25 @@ final class Memory {
     private static final String KEY = "key";
     private static final String SUM = "sum";
     private static final String NONE = "-";
+    private static final int PLACE_DIGITS = 6;
 
     private final List<KeptAnswer> answers = new ArrayList<>();
     private List<Mark> marks = List.of();
     private boolean hasChanged;
 
-    /** Where the decisions about a folder are kept beside a result. The result may have another name each time. */
-    static Path beside(Path result, Path folder) {
-        return result.resolveSibling(folder.getFileName() + ".answers" + ContractReader.SUFFIX);
+    /**
+     * Where the decisions about a folder are kept beside a result, which may have another name each time. Folders of one name in other
+     * places get files of their own.
+     */
+    static Path beside(Path result, Path folder) throws IOException {
+        Path directory = Objects.requireNonNull(result.getParent()).toRealPath();
+        boolean isNear = directory.equals(folder) || directory.equals(folder.getParent());
+        String way = String.valueOf(
+                Objects.equals(directory.getRoot(), folder.getRoot()) ? directory.relativize(folder) : folder);
+        String place = isNear
+                ? ""
+                : "-" + Sha256.hex(way.getBytes(StandardCharsets.UTF_8)).substring(0, PLACE_DIGITS);
+        return result.resolveSibling(folder.getFileName() + place + ".answers" + ContractReader.SUFFIX);
     }
 
     /** Adds the answers and the marks of a file that {@link #beside} names, if it exists. */

@@ -14,7 +14,7 @@ import java.util.Optional;
  * A question as a later run recognises it. One about how files are read has an id, which holds for all files with that header. One about
  * certain files is tied to their content, so a file that has changed asks again, and one that was renamed does not.
  *
- * @param files the beginnings of the hashes of all files that it is about
+ * @param files the beginnings of the hashes of all files that it is about; that of the file which asks is first
  */
 record Subject(Question question, List<String> files) {
     private static final int DIGITS = 16;
@@ -54,7 +54,14 @@ record Subject(Question question, List<String> files) {
         return DraftQuestions.isOnlyOfDrafts(question)
                 ? shortened(Sha256.hex(
                         DraftQuestions.withoutResult(choice.label()).english().getBytes(StandardCharsets.UTF_8)))
-                : choice.value();
+                : choice.value() + (isOneSided(choice) ? "@" + files.get(0) : "");
+    }
+
+    /** Only "keep both" means the same whichever of two files asks. */
+    private boolean isOneSided(Choice choice) {
+        return Doubt.versionOf(question.id()).isPresent()
+                && !files.isEmpty()
+                && !choice.value().equals(Doubt.Answer.ADD.word());
     }
 
     /** The earlier answer, if the question still offers it. */

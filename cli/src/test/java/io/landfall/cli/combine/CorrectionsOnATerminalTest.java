@@ -212,6 +212,18 @@ class CorrectionsOnATerminalTest {
     }
 
     @Test
+    void foldersOfOneNameInOtherPlacesHaveTheirOwnAnswers() throws IOException {
+        Path result = root.resolve("all.csv");
+
+        assertThat(List.of(
+                        Memory.beside(result, root.toRealPath().resolve("in")),
+                        Memory.beside(result, root.toRealPath().resolve("north/in")),
+                        Memory.beside(result, root.toRealPath().resolve("south/in"))))
+                .doesNotHaveDuplicates()
+                .contains(root.resolve("in.answers.odcs.yaml"));
+    }
+
+    @Test
     void strictExitsWithThreeOnlyAfterAFinding() throws IOException {
         put("may.csv", MAY);
         combine(0, "--yes --strict");

@@ -18,12 +18,15 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What most files of a folder show holds for the others. */
 class FolderEvidenceTest {
@@ -95,6 +98,68 @@ class FolderEvidenceTest {
 
         assertThat(json.get("questions")).isEmpty();
         assertThat(total(json, "Amount")).isEqualByComparingTo("960");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10.00,Clark, John,Leeds", "10.00,Clark,Leeds,CR"})
+    void rowsWhoseExtraValueIsAShiftedTextOrASignStayRejected(String longer) throws IOException {
+        write(
+                "tolls",
+                tolls(day -> day % 25 == 0 ? longer : "10.00,Adams,Leeds").replaceFirst("\n", ",Driver,Town\n"));
+
+        assertThat(combine().get("rejected").asInt()).isEqualTo(4);
+    }
+
+    @Test
+    void aNameWithDotsKeepsTheDayFirstBesideAmericanNames() throws IOException {
+        for (String name : List.of("ny 03-15-2026", "ny 03-22-2026", "ny 03-29-2026", "berlin 03.04.2026")) {
+            writeFees(name);
+        }
+
+        combine();
+
+        assertThat(result()).contains("fish,40.00,2026-04-03");
+    }
+
+    @Test
+    void aYearToDateHasNoTotalIfItsLastFileLacksThoseWhoLeft() throws IOException {
+        write("pay 2026-01", "Employee,Gross YTD\nAdams,1634.75\nBaker,1000.30\nClark,1200.15\n");
+        write("pay 2026-02", "Employee,Gross YTD\nAdams,3300.63\nBaker,2100.80\nClark,2450.05\n");
+        write("pay 2026-03", "Employee,Gross YTD\nAdams,4950.10\nClark,3700.95\n");
+
+        assertThat(combine("--series", "additions").get("columns").findValues("total"))
+                .allMatch(JsonNode::isNull);
+    }
+
+    @Test
+    void aFiscalYearIsNotAddedUpByCalendarYears() throws IOException {
+        List<String> months = List.of("2025-11", "2025-12", "2026-01", "2026-02");
+        for (int at = 0; at < months.size(); at++) {
+            int count = 8 + at;
+            write(
+                    "payrun " + (101 + at),
+                    "Day,Employee,Gross YTD\n%1$s-28,Adams,%2$d.25\n%1$s-28,Baker,%3$d.50\n"
+                            .formatted(months.get(at), 1630 * count, 1010 * count));
+        }
+
+        assertThat(total(combine("--series", "additions"), "Gross YTD")).isEqualByComparingTo("29040.75");
+    }
+
+    @Test
+    void monthlyPaymentsWithAFewCarriedOverAreNoSnapshots() throws IOException {
+        Random random = new Random(7);
+        String[] rows = new String[30];
+        for (int month = 1; month <= 4; month++) {
+            for (int customer = 0; customer < rows.length; customer++) {
+                if (month == 1 || customer % 10 != month) {
+                    rows[customer] = "C%d,2026-0%d-%d,%d.15\n"
+                            .formatted(100 + customer, month, 10 + random.nextInt(17), 50 + random.nextInt(800));
+                }
+            }
+            write("payments 2026-0" + month + "-28", "Customer,Payment date,Amount\n" + String.join("", rows));
+        }
+
+        assertThat(combine().get("rows").asInt()).isEqualTo(30 + 3 * 27);
     }
 
     private static String tolls(IntFunction<String> end) {

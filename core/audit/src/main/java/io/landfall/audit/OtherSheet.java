@@ -210,13 +210,14 @@ final class OtherSheet {
     }
 
     private boolean hasSameTotal(int field) {
-        double total = cellOf(field) < 0
-                ? 0
-                : lost.stream()
-                        .flatMap(row -> Cells.value(row, cellOf(field), ".").stream())
-                        .mapToDouble(BigDecimal::doubleValue)
-                        .sum();
-        return Rounding.areSameTotal(
-                total, read.total(read.table.columns().fields().get(field)), read.rows.count());
+        Field column = read.table.columns().fields().get(field);
+        return column.amount() >= 0
+                && cellOf(field) >= 0
+                && Rounding.breakDownOneTotal(
+                        lost.stream()
+                                .flatMap(row -> Cells.value(row, cellOf(field), ".").stream())
+                                .mapToDouble(BigDecimal::doubleValue)
+                                .toArray(),
+                        read.figures(column));
     }
 }

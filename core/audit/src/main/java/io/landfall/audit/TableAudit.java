@@ -168,18 +168,16 @@ final class TableAudit {
                 && !table.sheet().equals(other.table.sheet())
                 && fields.stream()
                         .filter(field -> field.amount() >= 0)
-                        .anyMatch(field -> Rounding.areSameTotal(
-                                total(field), other.total(field), Math.max(rows.count(), other.rows.count())));
+                        .anyMatch(field -> Rounding.breakDownOneTotal(figures(field), other.figures(field)));
     }
 
-    /** The sum of a field in all rows; 0 if the table lacks it. */
-    double total(Field field) {
+    /** Those of a field in all rows; none if the table lacks it. */
+    double[] figures(Field field) {
         return IntStream.range(0, rows.figureFields.length)
                 .filter(column -> fields.get(rows.figureFields[column]).equals(field))
                 .mapToObj(column -> Arrays.stream(rows.figures()[column], 0, rows.slots()))
                 .flatMapToDouble(figures -> figures)
-                .filter(Double::isFinite)
-                .sum();
+                .toArray();
     }
 
     Optional<BigDecimal> value(Row row, int field) {

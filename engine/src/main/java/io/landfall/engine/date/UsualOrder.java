@@ -4,6 +4,7 @@ import io.landfall.contract.reading.Spelling.DateOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class UsualOrder {
      */
     public static Optional<DateOrder> of(List<String> paths) {
         Map<String, List<Set<DateOrder>>> bySeries = new HashMap<>();
+        Set<String> dotted = new HashSet<>();
         boolean areDotted = true;
         for (String path : paths) {
             String text = path.toLowerCase(Locale.ROOT);
@@ -33,6 +35,9 @@ public final class UsualOrder {
                 Set<DateOrder> orders = date.meanings().keySet();
                 if (orders.contains(DateOrder.DMY) || orders.contains(DateOrder.MDY)) {
                     areDotted &= DateSpellings.hasDots(date, text);
+                    if (DateSpellings.hasDots(date, text)) {
+                        dotted.add(FileDates.withoutPeriods(text));
+                    }
                     bySeries.computeIfAbsent(FileDates.withoutPeriods(text), any -> new ArrayList<>())
                             .add(orders);
                 }
@@ -42,8 +47,11 @@ public final class UsualOrder {
                 bySeries.values().stream().flatMap(List::stream).toList();
         return (areDotted ? Stream.of(DateOrder.MDY) : Stream.of(DateOrder.DMY, DateOrder.MDY))
                 .filter(order -> Collections.frequency(all, Set.of(order)) >= MIN_NAMES && prevails(order, all))
-                .filter(order -> bySeries.values().stream()
-                        .allMatch(dates -> dates.size() < MIN_NAMES || prevails(order, dates)))
+                .filter(order -> bySeries.entrySet().stream()
+                        .allMatch(series -> prevails(order, series.getValue())
+                                // One name follows the others, unless its dots say otherwise.
+                                || (series.getValue().size() < MIN_NAMES
+                                        && (order == DateOrder.DMY || !dotted.contains(series.getKey())))))
                 .findFirst();
     }
 

@@ -5,15 +5,12 @@ import io.landfall.engine.draft.ColumnDraft.Values;
 import io.landfall.format.record.Row;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
-import java.time.LocalDate;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -146,32 +143,14 @@ final class SampledNumbers {
                                 .isPresent());
     }
 
-    /**
-     * Whether a running total may begin on each 1 January, by the dates in the names of the files. It does not if it drops by half
-     * within a year, as in a fiscal year, or if it grows on into an earlier month of the next year.
-     */
+    /** See {@link YearToDateSigns#followsCalendarYears}. */
     boolean followsCalendarYears(ColumnDraft column) {
-        return files.stream()
-                .filter(file -> file.dateOfPath().isPresent())
-                .sorted(Comparator.comparing(file -> file.dateOfPath().orElseThrow()))
-                .collect(Collectors.groupingBy(FileSample::series))
-                .values()
-                .stream()
-                .allMatch(series -> IntStream.range(1, series.size())
-                        .allMatch(at -> followsCalendarYears(column, series.get(at - 1), series.get(at))));
+        return new YearToDateSigns(files).followsCalendarYears(table -> size(table, column));
     }
 
-    private boolean followsCalendarYears(ColumnDraft column, FileSample earlier, FileSample later) {
-        LocalDate from = earlier.dateOfPath().orElseThrow();
-        LocalDate to = later.dateOfPath().orElseThrow();
-        double before = size(earlier.tables().get(0), column);
-        double after = size(later.tables().get(0), column);
-        if (before == 0 || after == 0 || from.equals(to)) {
-            return true;
-        }
-        return from.getYear() == to.getYear()
-                ? 2 * after > before
-                : after < before || 2 * to.getMonthValue() > from.getMonthValue();
+    /** See {@link YearToDateSigns#keepsItems}. */
+    boolean keepsItems() {
+        return new YearToDateSigns(files).keepsItems();
     }
 
     /** Prices come again, within a file or in the next one. */

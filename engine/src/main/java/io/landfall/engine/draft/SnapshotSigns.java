@@ -157,6 +157,8 @@ final class SnapshotSigns {
         return paired >= Math.max(SURE_ITEMS, MOST_ITEMS * earlier.file.size())
                 && changed.length >= MIN_CHANGED * paired
                 && changed.length < paired
+                // After a month, most customers have a new payment, and a few late ones are carried over.
+                && (2 * changed.length <= paired || !later.day.isAfter(earlier.day.plusDays(MAX_DAILY_GAP)))
                 && FilePair.equal(earlier.file, later.file, partners, values) == paired - changed.length
                 && Arrays.stream(changed)
                         .allMatch(row -> later.file

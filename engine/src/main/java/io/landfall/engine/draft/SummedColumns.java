@@ -116,7 +116,9 @@ final class SummedColumns {
         List<String> sums = new ArrayList<>(given.orElseGet(() -> names(summed(rules))));
         sums.removeAll(names(running));
         String summed = Set.copyOf(sums).equals(Set.copyOf(contract.overview().sums())) ? yaml : withSums(yaml, sums);
-        return withRunningTotals(given.isPresent() || sums.size() < 2 ? summed : withLeader(summed, rules), running);
+        return withRunningTotals(
+                given.isPresent() || sums.size() < 2 ? summed : withLeader(summed, rules),
+                running.isEmpty() || given.isPresent() || sample.keepsItems() ? running : List.of());
     }
 
     private boolean hasOneDateInEachFile(TotalRules rules) {
@@ -155,7 +157,7 @@ final class SummedColumns {
     private String withLeader(String yaml, TotalRules rules) {
         List<String> byWords = ContractDraft.read(yaml).overview().sums();
         Comparator<ColumnDraft> order = Comparator.comparingInt(
-                        (ColumnDraft column) -> -TotalSign.score(signs(column, rules)))
+                        (ColumnDraft column) -> -TotalSign.score(signs(column, rules, byWords)))
                 .thenComparing(column ->
                         SampledNumbers.namesQuantity(column) && !Vocabulary.occursIn(Meaning.AMOUNT, column.header()))
                 .thenComparingDouble(column -> isRanked(column) ? Double.NEGATIVE_INFINITY : -sample.size(column))
@@ -181,11 +183,12 @@ final class SummedColumns {
         return new String(editor.document(), StandardCharsets.UTF_8);
     }
 
-    private Set<TotalSign> signs(ColumnDraft column, TotalRules rules) {
+    private Set<TotalSign> signs(ColumnDraft column, TotalRules rules, List<String> byWords) {
         Set<TotalSign> signs = EnumSet.noneOf(TotalSign.class);
         for (TotalSign sign : TotalSign.values()) {
             boolean holds = switch (sign) {
                 case OWN_TOTAL -> withOwnTotal.contains(column);
+                case LARGEST_AMOUNT -> isLargestAmount(column, byWords);
                 case PRODUCT -> isProduct(column);
                 case CURRENCY -> AmountHeaders.hasCurrency(header(column));
                 case WORD -> hasWord(column, rules);
@@ -196,6 +199,17 @@ final class SummedColumns {
             }
         }
         return signs;
+    }
+
+    /** "Amount" beside "Amount CHF" is the same money in several currencies. */
+    private boolean isLargestAmount(ColumnDraft column, List<String> byWords) {
+        return column.name().equals(byWords.get(0))
+                && named.contains(column.name())
+                && !SampledNumbers.namesQuantity(column)
+                && those(other -> byWords.contains(other.name()) && !other.equals(column)).stream()
+                        .filter(other -> !SampledNumbers.namesQuantity(other))
+                        .allMatch(other -> sample.size(other) <= sample.size(column)
+                                && !other.header().startsWith(column.header()));
     }
 
     /**

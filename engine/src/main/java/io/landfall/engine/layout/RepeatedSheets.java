@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Finds the sheets that would count rows twice: a copy of an earlier one, a selection from another, and a summary of one or all others. */
@@ -64,12 +65,26 @@ final class RepeatedSheets {
         }
 
         /** Whether it has the total of a longer sheet, as sales by group have that of sales by item. Each row may be rounded. */
-        boolean isBreakdownOf(Content other) {
-            return rows.length < other.rows.length
-                    && !(isOfPeriod() && other.isOfPeriod())
-                    && sums.entrySet().stream()
-                            .anyMatch(sum -> Rounding.areSameTotal(
-                                    sum.getValue(), other.sums.getOrDefault(sum.getKey(), 0.0), other.rows.length));
+        boolean isBreakdownOf(Content other) throws IOException {
+            if (rows.length >= other.rows.length || (isOfPeriod() && other.isOfPeriod())) {
+                return false;
+            }
+            for (Map.Entry<Integer, Double> sum : sums.entrySet()) {
+                if (Rounding.areSameTotal(sum.getValue(), other.sums.getOrDefault(sum.getKey(), 0.0), other.rows.length)
+                        && Rounding.breakDownOneTotal(figures(sum.getKey()), other.figures(sum.getKey()))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private double[] figures(int column) throws IOException {
+            DoubleStream.Builder figures = DoubleStream.builder();
+            grid.read(row -> {
+                figures.add(number(row, column));
+                return true;
+            });
+            return figures.build().toArray();
         }
 
         /** The sorted hashes of its rows in some columns. */
@@ -125,7 +140,7 @@ final class RepeatedSheets {
     }
 
     /** For each sheet whose rows are all on another, that one. A summary that consists of its selections is left to {@link #find}. */
-    Map<Sheet, Sheet> selections() {
+    Map<Sheet, Sheet> selections() throws IOException {
         List<Sheet> summaries = find();
         List<Content> longestFirst = longestFirst();
         Map<Sheet, Sheet> found = new LinkedHashMap<>();
@@ -176,7 +191,7 @@ final class RepeatedSheets {
     }
 
     /** Never all of them. */
-    List<Sheet> find() {
+    List<Sheet> find() throws IOException {
         Map<Integer, Double> all = new HashMap<>();
         contents.forEach(content -> content.sums().forEach((column, sum) -> all.merge(column, sum, Double::sum)));
         Set<Long> seen = new HashSet<>();
@@ -194,12 +209,20 @@ final class RepeatedSheets {
                 .limit(MAX_SEARCHED)
                 .toList();
         for (Content content : contents) {
-            if (!found.contains(content.sheet())
-                    && (!seen.add(content.hash()) || longest.stream().anyMatch(content::isBreakdownOf))) {
+            if (!found.contains(content.sheet()) && (!seen.add(content.hash()) || isBreakdown(content, longest))) {
                 found.add(content.sheet());
             }
         }
         return List.copyOf(found);
+    }
+
+    private static boolean isBreakdown(Content content, List<Content> others) throws IOException {
+        for (Content other : others) {
+            if (content.isBreakdownOf(other)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isHalf(Content content, Map<Integer, Double> all) {

@@ -58,6 +58,15 @@ class SummedColumnsTest {
         assertThat(draft("Amount,Total", rows).overview().sums()).containsExactly("amount");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Quantity,Unit weight,Total weight,Amount | 2,1.5,3.0,410.25 4,0.7,2.8,977.13 3,2.1,6.3,88.41 5,1.1,5.5,203.77
+            Packaging (EUR),Amount                   | 2.10,410.25 4.35,977.13 1.05,88.41 3.20,203.77
+            """)
+    void theAmountLeadsBesideASmallerProductOrCurrency(String headers, String rows) throws IOException {
+        assertThat(draft(headers, rows).overview().sums()).startsWith("amount");
+    }
+
     @Test
     void followsABalanceThroughDebitsAndCredits() throws IOException {
         String rows = ",50.00,150.00 20.50,,129.50 ,7.25,136.75 90.00,,46.75 ,12.00,58.75";

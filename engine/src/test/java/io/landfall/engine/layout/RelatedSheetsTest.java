@@ -7,6 +7,7 @@ import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.question.TableQuestions;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +92,20 @@ class RelatedSheetsTest {
         assertThat(Reading.recommended(SALES, rounded).rows()).hasSize(4);
         assertThat(both.notes()).anyMatch(note -> note.contains("the same total as those of sheet 'First'"));
         assertThat(Reading.of(SALES, sales("$733.95"), Map.of()).rows()).hasSize(6);
+    }
+
+    @Test
+    void sheetsWithTheSameNumbersOfPeopleAreNoBreakdown() throws IOException {
+        WrittenBook book = new WrittenBook();
+        for (String run : List.of("Salary", "Overtime")) {
+            book.sheet(run).row("driver", "van", "town", "stops", "amount");
+            for (int person = 1; person <= 3; person++) {
+                book.row("Driver " + person, run, "Ely", 104_217 + person, 37 * person * run.length());
+            }
+        }
+        book.row("Trainee", "Overtime", "Ely", 0, 95);
+
+        assertThat(Reading.of(TRIPS, book).rows()).hasSize(7);
     }
 
     @Test

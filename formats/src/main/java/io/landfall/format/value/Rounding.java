@@ -1,5 +1,7 @@
 package io.landfall.format.value;
 
+import java.util.Arrays;
+
 /** The one tolerance between a sum as it is written and the sum of its written parts. */
 public final class Rounding {
     /** What adding in binary floating point may lose, relative to the sum. */
@@ -36,9 +38,31 @@ public final class Rounding {
         return cents == 0 ? 0 : Math.log10((double) cents);
     }
 
-    /** Whether two sums of at most so many rounded amounts are the same total, with more digits than chance or a round budget explains. */
+    /** Whether two sums of at most so many rounded amounts are equal, with more digits than chance or a round budget explains. */
     public static boolean areSameTotal(double one, double other, long rows) {
         double off = Math.abs(one - other);
         return off <= 0.01 * Math.sqrt((double) rows) && digits(one) - Math.log10(Math.max(1, 100 * off)) >= 5;
+    }
+
+    /**
+     * Whether two lists break one total down in different ways. Lists with mostly the same figures, such as the numbers or the base pay
+     * of the same people, have equal sums too, and are no such case. NaN stands for no figure.
+     */
+    public static boolean breakDownOneTotal(double[] one, double[] other) {
+        double[] shorter = amounts(one.length <= other.length ? one : other);
+        double[] longer = amounts(one.length <= other.length ? other : one);
+        return areSameTotal(Arrays.stream(shorter).sum(), Arrays.stream(longer).sum(), longer.length)
+                && 2
+                                * Arrays.stream(shorter)
+                                        .filter(figure -> Arrays.binarySearch(longer, figure) >= 0)
+                                        .count()
+                        <= shorter.length;
+    }
+
+    private static double[] amounts(double[] figures) {
+        return Arrays.stream(figures)
+                .filter(figure -> Math.abs(figure) > 0)
+                .sorted()
+                .toArray();
     }
 }

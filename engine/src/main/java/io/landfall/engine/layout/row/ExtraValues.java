@@ -4,16 +4,24 @@ import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.value.SideWords;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * The rows of a text that have one value behind the last column, such as a remark. A delimiter within a value looks the same, but it
- * moves the last number or date into the next field. So a word in that field shows that all figures are in their places.
+ * moves the last number or date into the next field. So a word in that field shows that all figures are in their places. Where texts follow,
+ * the last of them must also be one that complete rows have there.
  */
 final class ExtraValues {
     /** One or two such rows are more likely damaged. */
     private static final int MIN_ROWS = 3;
 
+    private static final int MAX_KNOWN = 5_000;
+
+    private final Set<String> lastOfComplete = new HashSet<>();
+    private final Set<String> lastOfLonger = new HashSet<>();
     private final RowShape shape;
     private final int lastTyped;
     private long count;
@@ -30,7 +38,12 @@ final class ExtraValues {
     }
 
     void add(Row row) {
-        if (row.size() <= shape.width() || row.extent() <= shape.width()) {
+        boolean isLonger = row.size() > shape.width() && row.extent() > shape.width();
+        Set<String> lastTexts = isLonger ? lastOfLonger : lastOfComplete;
+        if (lastTyped < shape.width() - 1 && !row.isOfSheet() && lastTexts.size() < MAX_KNOWN) {
+            lastTexts.add(row.text(shape.width() - 1));
+        }
+        if (!isLonger) {
             return;
         }
         areInPlace = areInPlace && isInPlace(row);
@@ -47,6 +60,7 @@ final class ExtraValues {
                 && lastTyped >= 0
                 && CellKind.of(row, lastTyped) == shape.kinds().get(lastTyped)
                 && shape.fit(row).bad() == 0
+                && SideWords.signOf(row.text(shape.width())) == 0
                 && CellKind.of(row, lastTyped + 1) == CellKind.TEXT
                 && Character.isLetter(row.text(lastTyped + 1).charAt(0));
     }
@@ -55,6 +69,7 @@ final class ExtraValues {
     boolean areLeftOut(Decisions decisions) throws UnreadableFileException {
         return areInPlace
                 && count >= MIN_ROWS
+                && 5 * lastOfLonger.stream().filter(lastOfComplete::contains).count() >= 4L * lastOfLonger.size()
                 && decisions
                         .decide(HeaderQuestions.extraValues(count, firstLine, firstValue))
                         .equals(Decisions.KEEP);
