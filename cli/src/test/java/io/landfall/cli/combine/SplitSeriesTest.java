@@ -56,7 +56,10 @@ class SplitSeriesTest {
         JsonNode result = combine(0);
 
         assertThat(result.get("furtherTables")).hasSize(2);
-        assertThat(texts(result.get("warnings"))).hasSize(2).allMatch(text -> text.contains("named like"));
+        assertThat(texts(result.get("warnings")))
+                .singleElement()
+                .asString()
+                .contains("export 2026-04-30.csv, fuel/export 2026-05-30.csv: named like");
     }
 
     private void file(String name, String text) throws IOException {
