@@ -118,7 +118,11 @@ final class SummedColumns {
         String summed = Set.copyOf(sums).equals(Set.copyOf(contract.overview().sums())) ? yaml : withSums(yaml, sums);
         return withRunningTotals(
                 given.isPresent() || sums.size() < 2 ? summed : withLeader(summed, rules),
-                running.isEmpty() || given.isPresent() || sample.keepsItems() ? running : List.of());
+                running.stream()
+                        .filter(column -> given.isPresent()
+                                || !Vocabulary.occursIn(Meaning.YEAR_TO_DATE, column.header())
+                                || sample.keepsItems())
+                        .toList());
     }
 
     private boolean hasOneDateInEachFile(TotalRules rules) {
