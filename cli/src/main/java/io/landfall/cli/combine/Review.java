@@ -46,6 +46,7 @@ final class Review {
                     .refused
                     .forEach((file, why) -> terminal.complain(terminal.bad(Terminal.plain(file + ": " + why))));
         }
+        showWarnings(result.remarks());
         terminal.complain("If something is wrong, type a word:");
         WORDS.stream()
                 .filter(line -> !line.startsWith("again") || !interview.memory().isEmpty())
@@ -62,6 +63,17 @@ final class Review {
                 terminal.complain("");
                 return typed.isEmpty();
             }
+        }
+    }
+
+    /** A person should see them while the result can still be changed. */
+    private void showWarnings(Remarks remarks) {
+        List<String> warnings = Summary.byText(remarks.warnings);
+        warnings.stream()
+                .limit(Summary.MAX_NAMES)
+                .forEach(warning -> terminal.complain(terminal.busy("Worth a look: ") + Terminal.plain(warning)));
+        if (warnings.size() > Summary.MAX_NAMES) {
+            terminal.complain(Summary.count(warnings.size() - Summary.MAX_NAMES, "more warning") + " will follow.");
         }
     }
 

@@ -172,7 +172,7 @@ final class Summary {
         }
     }
 
-    private static List<String> byText(Map<String, String> byFile) {
+    static List<String> byText(Map<String, String> byFile) {
         Map<String, List<String>> texts = new TreeMap<>();
         byFile.forEach((file, text) -> texts.put(file, List.of(text)));
         return grouped(texts);

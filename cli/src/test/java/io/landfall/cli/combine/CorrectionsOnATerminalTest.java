@@ -147,7 +147,7 @@ class CorrectionsOnATerminalTest {
         put("june.csv", MAY.replace("-05-", "-06-").replace("112", "113") + TARGET.replace("1045", "1046"));
 
         assertThat(combine(3, "--strict", ""))
-                .contains("june.csv: your answer for earlier files left out 1 line")
+                .contains("Worth a look: june.csv: your answer for earlier files left out 1 line")
                 .doesNotContain(ASKS, "may.csv: your answer");
         assertThat(rows()).hasSize(12);
     }
