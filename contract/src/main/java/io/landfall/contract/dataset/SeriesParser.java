@@ -5,7 +5,6 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.internal.series.SeriesRules.KeyScope;
 import io.landfall.contract.internal.series.SeriesRules.Kind;
-import io.landfall.contract.reading.Spelling.DateOrder;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,7 +54,7 @@ final class SeriesParser {
                 document.choice(at("keyScope"), kind().defaultScope()),
                 document.choice(at("date"), DateSource.MODIFIED),
                 dateColumn(),
-                document.text(at("dateOrder")).map(any -> document.choice(at("dateOrder"), DateOrder.DMY)));
+                document.text(at("dateOrder")).map(any -> document.choice(at("dateOrder"), SeriesRules.NameOrder.DMY)));
         checkKind(series, !rules.keys().isEmpty(), time);
         checkDate(series, times(columns), mode);
         checkOlderProperties(rules);

@@ -259,7 +259,7 @@ public final class FileDates {
     }
 
     static Optional<DateOrder> order(DatasetContract contract) {
-        return contract.series().flatMap(SeriesRules::dateOrder);
+        return contract.series().flatMap(SeriesRules::dateOrder).map(order -> DateOrder.valueOf(order.name()));
     }
 
     private static String parameter(DateSource source) {

@@ -1,6 +1,5 @@
 package io.landfall.contract.internal.series;
 
-import io.landfall.contract.reading.Spelling.DateOrder;
 import java.util.Optional;
 
 /**
@@ -18,7 +17,7 @@ public record SeriesRules(
         KeyScope keyScope,
         DateSource date,
         Optional<String> dateColumn,
-        Optional<DateOrder> dateOrder) {
+        Optional<NameOrder> dateOrder) {
     /** Its name in contracts. */
     public static final String PROPERTY = "landfall.series";
 
@@ -41,6 +40,12 @@ public record SeriesRules(
         SENDER,
         YEAR,
         SNAPSHOT
+    }
+
+    /** Whether the day or the month comes first in a path. */
+    public enum NameOrder {
+        DMY,
+        MDY
     }
 
     /** Where the date of a file stands. */
