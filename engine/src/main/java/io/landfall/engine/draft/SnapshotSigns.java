@@ -35,7 +35,7 @@ final class SnapshotSigns {
     private static final double MIN_GROWTH = 1.05;
 
     /** A full list keeps this share of the items of the one before. */
-    private static final double MOST_ITEMS = 0.8;
+    private static final double MIN_SHARE_OF_ITEMS = 0.8;
 
     /** A register also changes a few dates, as when a delivery is put off. */
     private static final double MIN_CHANGED = 0.2;
@@ -154,7 +154,7 @@ final class SnapshotSigns {
         int paired = SampledRows.count(partners);
         List<String> values = Stream.concat(time.stream(), earlier.file.figuresLike(later.file).stream())
                 .toList();
-        return paired >= Math.max(SURE_ITEMS, MOST_ITEMS * earlier.file.size())
+        return paired >= Math.max(SURE_ITEMS, MIN_SHARE_OF_ITEMS * earlier.file.size())
                 && changed.length >= MIN_CHANGED * paired
                 && changed.length < paired
                 // After a month, most customers have a new payment, and a few late ones are carried over.
