@@ -132,6 +132,20 @@ class FolderEvidenceTest {
     }
 
     @Test
+    void aLaterFileOfAYearToDateThatLacksAnItemGetsAWarning() throws IOException {
+        write("pay 2026-01", "Employee,Gross YTD\nAdams,1634.75\nBaker,1000.30\nClark,1200.15\n");
+        write("pay 2026-02", "Employee,Gross YTD\nAdams,3300.63\nBaker,2100.80\nClark,2450.05\n");
+        assertThat(combine("--series", "additions", "--save-contract", "pay.odcs.yaml")
+                        .get("warnings"))
+                .isEmpty();
+
+        write("pay 2026-03", "Employee,Gross YTD\nAdams,4950.10\nClark,3700.95\n");
+
+        assertThat(combine("--contract", "pay.odcs.yaml").get("warnings").toString())
+                .contains("pay 2026-03.csv", "lacks the items that are gone");
+    }
+
+    @Test
     void aFiscalYearIsNotAddedUpByCalendarYears() throws IOException {
         List<String> months = List.of("2025-11", "2025-12", "2026-01", "2026-02");
         for (int at = 0; at < months.size(); at++) {
