@@ -121,6 +121,25 @@ class FormChecksTest {
     }
 
     @Test
+    void aTableThatLacksAnItemOfItsYearToDateIsAmberUntilAnotherFileOfItsTimeHasIt() throws Exception {
+        forms = new CorrectedSales(
+                scratch, CONTRACT.formatted("ask").replaceFirst("(?s)last: .*YTD.*?\n", "yearToDate: [so_far]}}\n"));
+        forms.process(list("North/c.csv", "Adams,2026-03-31,100,300\nDavis,2026-03-31,40,40"));
+        assertThat(checked("North/c.csv")).isEqualTo("green");
+
+        forms.process(list("North/a.csv", "Adams,2026-01-31,100,100\nBaker,2026-01-31,75,75"));
+        assertThat(checked("North/c.csv")).startsWith("amber FAILS").contains("75 too low", "Baker");
+
+        forms.process(list("North/leavers.csv", "Baker,2026-03-31,0,75"));
+        assertThat(checked("North/c.csv")).isEqualTo("green HOLDS");
+    }
+
+    private String list(String name, String rows) throws IOException {
+        forms.put(name, ("item,day,fact,so_far\n" + rows + "\n").getBytes(StandardCharsets.UTF_8));
+        return name;
+    }
+
+    @Test
     void aWrongTotalIsAmberUntilItIsCorrectedOrConfirmed() throws Exception {
         start("ask");
         forms.process(put("North", 1, 100, 110, 100), put("North", 2, 200, 2100, 300), put("South", 1, 70, 88, 70));

@@ -139,10 +139,10 @@ class FolderEvidenceTest {
                         .get("warnings"))
                 .isEmpty();
 
-        write("pay 2026-03", "Employee,Gross YTD\nAdams,4950.10\nClark,3700.95\n");
+        write("pay 2026-03", "Employee,Gross YTD\nAdams,4950.10\nClark,3700.95\nDavis,980.40\n");
 
         assertThat(combine("--contract", "pay.odcs.yaml").get("warnings").toString())
-                .contains("pay 2026-03.csv", "lacks the items that are gone");
+                .contains("pay 2026-03.csv", "2,100.80 too low", "Baker");
     }
 
     @Test

@@ -166,9 +166,6 @@ public final class Comparison {
                         .finding(peers, baseline, DoubtPolicy.of(contract).asksAboutOtherFiles()))
                 .ifPresent(findings::add);
         findings.removeIf(finding -> OF_LENGTH.contains(finding.reason().code()) && isShortForAll(file, peers));
-        if (!contract.overview().summaries().yearToDate().isEmpty()) {
-            RowCountCheck.lackingItems(file, peers).ifPresent(findings::add);
-        }
         // Which columns are filled is a sender's habit, and files of one day may be about different measures.
         List<Profile> earlier = peers.stream()
                 .filter(peer ->

@@ -2,7 +2,6 @@ package io.landfall.engine.unusual;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.message.Message;
-import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -40,25 +39,6 @@ final class RowCountCheck {
                     Math.sqrt(errors.stream().mapToDouble(each -> each * each).sum() / count);
             return new Forecast(logRows, (2.5 + 80 / (count * count)) * error);
         }
-    }
-
-    /** The total of a year to date is that of the year's last file, so it lacks every item that this file no longer lists. */
-    static Optional<Finding> lackingItems(Profile file, List<Profile> peers) {
-        return peers.stream()
-                .filter(peer -> peer.sender().equals(file.sender()) && peer.epochDay() < file.epochDay())
-                .filter(peer -> year(peer) == year(file))
-                .map(peer -> peer.rows().read())
-                .max(Long::compare)
-                .filter(most -> most > file.rows().read())
-                .map(most -> new Finding(
-                        Message.of("unusual.lacks-items")
-                                .with("rows", file.rows().read())
-                                .with("earlier", most),
-                        other -> false));
-    }
-
-    private static int year(Profile file) {
-        return LocalDate.ofEpochDay(file.epochDay()).getYear();
     }
 
     static Optional<Finding> finding(Profile file, List<Profile> peers, Optional<Column> time) {

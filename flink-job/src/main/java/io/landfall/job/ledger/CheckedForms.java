@@ -9,6 +9,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.total.FormFormulas;
+import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -18,6 +19,7 @@ import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.engine.check.FormCells;
 import io.landfall.engine.check.FormChecks;
+import io.landfall.engine.check.YearToDateItems;
 import io.landfall.engine.hdfs.BlockMissingException;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
@@ -37,11 +39,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the arithmetic of a dataset's forms under one contract. A year to date depends on other files, so the checks in a ledger entry
+ * Checks the arithmetic of a dataset's forms, or the items of its year to date, under one contract. A year to date depends on other files, so the checks in a ledger entry
  * are outdated when an earlier period arrives, changes or is withdrawn. Such a form gets a new generation, and with it a new entry.
  */
 final class CheckedForms {
     private static final Logger LOG = LoggerFactory.getLogger(CheckedForms.class);
+
+    /** The rows that are compared are in the heap, at about 300 bytes each. */
+    private static final int MAX_ITEMS = 300_000;
 
     private final Hdfs hdfs;
     private final PinnedContracts contracts;
@@ -49,6 +54,9 @@ final class CheckedForms {
     private final FormFormulas formulas;
     private final boolean applies;
     private final boolean isForm;
+
+    /** The columns with a year to date, in a table that is no form. */
+    private final List<Measure> yearToDate;
 
     /** The generations whose entries are known to be right, with the files that they were compared with. */
     private final Map<String, Set<Other>> verified = new HashMap<>();
@@ -61,12 +69,21 @@ final class CheckedForms {
         this.rows = rows;
         this.formulas = FormFormulas.of(contract);
         this.isForm = formulas.rules().form().isPresent();
-        this.applies = !formulas.all().isEmpty() && !DoubtPolicy.of(contract).isStrict();
+        this.yearToDate = formulas.rules().measures().stream()
+                .filter(measure -> measure.isYearToDate() && !isForm)
+                .toList();
+        this.applies = !(formulas.all().isEmpty() && yearToDate.isEmpty())
+                && !DoubtPolicy.of(contract).isStrict();
+    }
+
+    /** Whether ledger entries may have such checks. */
+    boolean hasChecks() {
+        return isForm || !yearToDate.isEmpty();
     }
 
     /** The entries of a unit with their checks, and with the notes that make them amber. Its files are compared with each other too. */
     List<LedgerEntry> checked(List<LedgerEntry> entries, Comparing under, DatasetState state) throws IOException {
-        if (!isForm) {
+        if (!hasChecks()) {
             return entries;
         }
         Map<String, Version> arriving = new HashMap<>();
@@ -100,7 +117,7 @@ final class CheckedForms {
 
     /** The versions that count, and whose entries have other checks than they would get now. */
     List<Version> outdated(DatasetState state) throws IOException {
-        if (!isForm) {
+        if (!hasChecks()) {
             return List.of();
         }
         Map<String, List<Version>> bySender = state.counting().stream().collect(Collectors.groupingBy(Version::sender));
@@ -153,6 +170,11 @@ final class CheckedForms {
 
     /** The files of a version's sender that begin before it, within a year. */
     private Set<Other> earlier(Version version, Map<String, List<Version>> bySender, DatasetState state) {
+        if (!yearToDate.isEmpty()) {
+            return YearToDateFiles.comparedWith(version, bySender.getOrDefault(version.sender(), List.of())).stream()
+                    .map(other -> new Other(other.stored(), state.ended(other.id())))
+                    .collect(Collectors.toSet());
+        }
         if (formulas.all().stream().noneMatch(formula -> formula.over() == FormFormula.Over.PERIODS)) {
             return Set.of();
         }
@@ -172,6 +194,9 @@ final class CheckedForms {
         if (!applies || entry.checks().isEmpty()) {
             return List.of();
         }
+        if (!isForm) {
+            return checksOfItems(Version.Stored.of(entry), earlier);
+        }
         List<FormCells> others = new ArrayList<>();
         for (Other other : earlier) {
             others.addAll(rows.forms(other.stored(), RowSet.ALL.minus(other.ended()), formulas));
@@ -181,5 +206,28 @@ final class CheckedForms {
                         entry.layout().map(TableLayout::tables).orElse(List.of()),
                         contracts.of(entry.file().dataset(), entry.contractSha256()))
                 .of(rows.forms(Version.Stored.of(entry), RowSet.ALL, formulas), others);
+    }
+
+    private List<Check> checksOfItems(Version.Stored own, Set<Other> earlier) throws IOException {
+        if (own.rows()
+                        + earlier.stream()
+                                .mapToLong(other -> other.stored().rows())
+                                .sum()
+                > MAX_ITEMS) {
+            Message reason = Message.of("arithmetic.too-many-items").with("max", MAX_ITEMS);
+            return List.of(new Check(Check.Kind.YEAR_TO_DATE, Check.State.NOT_CHECKED, reason));
+        }
+        List<Check> checks = new ArrayList<>();
+        for (Measure measure : yearToDate) {
+            List<YearToDateItems.Item> others = new ArrayList<>();
+            for (Other other : earlier) {
+                others.addAll(rows.items(other.stored(), RowSet.ALL.minus(other.ended()), measure));
+            }
+            checks.add(YearToDateItems.check(
+                    formulas.title(measure.column()), rows.items(own, RowSet.ALL, measure), others));
+        }
+        return Check.combined(checks).stream()
+                .filter(check -> check.state() != Check.State.NOT_APPLICABLE)
+                .toList();
     }
 }

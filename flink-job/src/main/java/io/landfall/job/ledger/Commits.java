@@ -133,10 +133,10 @@ public final class Commits {
         return catchUp(dataset, path -> first.contains(path) || (first.size() < FIRST_PATHS && first.add(path)));
     }
 
-    /** Costs no read and no lock unless the dataset is a form. */
+    /** Costs no read and no lock unless the dataset has a form or a year to date. */
     private Committed withOutdatedChecks(String dataset, Committed done) throws IOException {
         DatasetWriter writer = of(dataset).writer();
-        if (!writer.isForm()) {
+        if (!writer.hasChecks()) {
             return done;
         }
         List<Version> outdated = locked(dataset, transaction -> {

@@ -37,7 +37,7 @@ final class DatasetWriter {
     private @Nullable Comparing comparing;
     private @Nullable CheckedForms forms;
     private volatile boolean mayHaveUnadopted = true;
-    private volatile boolean isForm;
+    private volatile boolean hasChecks;
 
     DatasetWriter(Hdfs hdfs, String dataset) {
         this.hdfs = hdfs;
@@ -130,7 +130,7 @@ final class DatasetWriter {
                 if (comparing == null || !comparing.contract().sha256().equals(hash)) {
                     comparing = Comparing.under(contract.get(), hdfs, log().state());
                     forms = new CheckedForms(hdfs, contract.get(), comparing.rows());
-                    isForm = contract.get().overview().summaries().form().isPresent();
+                    hasChecks = forms.hasChecks();
                 }
                 return comparing;
             }
@@ -148,9 +148,9 @@ final class DatasetWriter {
         return comparing == null ? comparing() : comparing;
     }
 
-    /** Whether the contract that {@link #comparing} found is that of a fixed form. Needs no lock. */
-    boolean isForm() {
-        return isForm;
+    /** Whether the contract that {@link #comparing} found has a fixed form or a year to date. Needs no lock. */
+    boolean hasChecks() {
+        return hasChecks;
     }
 
     /** Who applied the contract that {@link #comparing} found. */

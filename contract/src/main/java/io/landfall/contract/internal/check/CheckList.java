@@ -89,7 +89,7 @@ public record CheckList(List<Check> checks) {
                     .with("claim", claim(check.kind()))
                     .with("detail", check.detail());
         }
-        if (isOfAudit(check.detail())) {
+        if (isOfAudit(check.detail()) || lacksItems(check.detail())) {
             return check.detail();
         }
         return switch (check.kind()) {
@@ -105,12 +105,22 @@ public record CheckList(List<Check> checks) {
         };
     }
 
+    /** Whether it names what a year to date lacks, in one column or in several. */
+    private static boolean lacksItems(Message detail) {
+        return hasCode(detail, "arithmetic.lacks-");
+    }
+
     /** The findings of the audit say themselves what to do. */
     private static boolean isOfAudit(Message detail) {
-        return detail.code().startsWith("audit.")
+        return hasCode(detail, "audit.");
+    }
+
+    private static boolean hasCode(Message detail, String prefix) {
+        return detail.code().startsWith(prefix)
                 || detail.values().values().stream()
                         .anyMatch(value -> value instanceof List<?> parts
-                                && parts.stream().anyMatch(part -> part instanceof Message text && isOfAudit(text)));
+                                && parts.stream()
+                                        .anyMatch(part -> part instanceof Message text && hasCode(text, prefix)));
     }
 
     /** The failures, and the checks that could not run, as notes that make the file amber, without those that its other notes or its question state. */
@@ -127,7 +137,11 @@ public record CheckList(List<Check> checks) {
     private static boolean wasPrevented(Check check) {
         return check.state() == State.NOT_CHECKED
                 && (OF_EVERY_FILE.contains(check.kind())
-                        || Set.of("arithmetic.incomplete", "arithmetic.missing", "arithmetic.undated")
+                        || Set.of(
+                                        "arithmetic.incomplete",
+                                        "arithmetic.missing",
+                                        "arithmetic.undated",
+                                        "arithmetic.too-many-items")
                                 .contains(check.detail().code()))
                 && !check.detail().isEmpty()
                 && !Set.of("check.own-total.changed", "check.sample")
@@ -144,8 +158,9 @@ public record CheckList(List<Check> checks) {
         return wrongCells(note).isPresent()
                 || (isReason(note)
                         && note.values().get("failure") instanceof Message failure
-                        && failure.values().get("detail") instanceof Message detail
-                        && detail.code().startsWith("arithmetic."));
+                        && (lacksItems(failure)
+                                || (failure.values().get("detail") instanceof Message detail
+                                        && detail.code().startsWith("arithmetic."))));
     }
 
     /** The wrong cells that a note names, if it is the reason of a form's failed check. */

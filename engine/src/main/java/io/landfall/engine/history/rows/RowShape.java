@@ -16,6 +16,7 @@ import io.landfall.engine.validation.TypedBatch;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -250,6 +251,10 @@ public final class RowShape {
 
     Cells cells(Block block, String column) {
         return retyping(column).apply(block.column(column));
+    }
+
+    List<Cells> cells(Block block, Collection<String> columns) {
+        return columns.stream().map(column -> cells(block, column)).toList();
     }
 
     /** The local time of each row, or {@link Micros#NONE}. */

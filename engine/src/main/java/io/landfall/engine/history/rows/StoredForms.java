@@ -6,7 +6,6 @@ import io.landfall.engine.check.FormCells;
 import java.math.BigDecimal;
 import java.time.YearMonth;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,9 +30,10 @@ final class StoredForms {
     void add(Block block) {
         DatasetContract contract = formulas.rules().contract();
         List<String> numbers = FormFormulas.numbers(contract);
-        List<Cells> values = cells(block, numbers);
-        List<Cells> names = cells(block, formulas.rules().form().orElseThrow().by());
-        List<Cells> titles = cells(block, contract.reading().fromTitle().keySet());
+        List<Cells> values = shape.cells(block, numbers);
+        List<Cells> names =
+                shape.cells(block, formulas.rules().form().orElseThrow().by());
+        List<Cells> titles = shape.cells(block, contract.reading().fromTitle().keySet());
         long[] times = shape.times(block);
         for (int row = 0; row < block.size(); row++) {
             Map<String, BigDecimal> figures = new HashMap<>();
@@ -48,10 +48,6 @@ final class StoredForms {
                     .putIfAbsent(line, new FormCells.Line(block.rowNumbers()[row], figures));
             repeatsLines |= before != null && !figures.isEmpty();
         }
-    }
-
-    private List<Cells> cells(Block block, Collection<String> columns) {
-        return columns.stream().map(column -> shape.cells(block, column)).toList();
     }
 
     List<FormCells> result(boolean hasAllRows) {

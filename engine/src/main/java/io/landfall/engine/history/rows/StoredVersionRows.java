@@ -9,6 +9,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.total.FormFormulas;
+import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Unusual;
@@ -17,6 +18,7 @@ import io.landfall.contract.sender.Sender;
 import io.landfall.contract.sender.Senders;
 import io.landfall.engine.cell.CorrectedRow;
 import io.landfall.engine.check.FormCells;
+import io.landfall.engine.check.YearToDateItems;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.VersionRows;
@@ -300,12 +302,30 @@ public final class StoredVersionRows implements VersionRows {
         return blocks.damage(stored).isPresent() ? List.of() : forms.result(stored.rejected() == 0);
     }
 
+    /** The stored rows that have a time and a value of a year to date; none if they can't be read. */
+    public List<YearToDateItems.Item> items(Version.Stored stored, RowSet rows, Measure measure) throws IOException {
+        List<YearToDateItems.Item> items = new ArrayList<>();
+        blocks.each(stored, rows, block -> {
+            long[] times = shape.times(block);
+            Cells values = shape.cells(block, measure.column());
+            List<Cells> units = shape.cells(block, measure.per());
+            List<Cells> labels = shape.cells(block, shape.texts());
+            IntStream.range(0, block.size())
+                    .filter(row -> !values.missing[row] && times[row] != Micros.NONE)
+                    .forEach(row -> items.add(new YearToDateItems.Item(
+                            Micros.time(times[row]),
+                            MonthSums.unit(units, row),
+                            labels.stream().map(column -> column.text(row)).toList(),
+                            MonthTotals.number(values, row))));
+        });
+        return blocks.damage(stored).isPresent() ? List.of() : items;
+    }
+
     /** Passes on some columns of stored rows. */
     public void texts(Version version, RowSet rows, List<String> columns, Consumer<List<String>> consumer)
             throws IOException {
         blocks.each(version.stored(), rows, block -> {
-            List<Cells> cells =
-                    columns.stream().map(name -> shape.cells(block, name)).toList();
+            List<Cells> cells = shape.cells(block, columns);
             IntStream.range(0, block.size())
                     .forEach(row -> consumer.accept(
                             cells.stream().map(column -> column.text(row)).toList()));
