@@ -117,7 +117,7 @@ final class CombineFolder {
                         given.isEmpty(),
                         history.state(),
                         newest,
-                        new AuditedFolder(contract, history.state(), job.store(), !interview.recommends()));
+                        new AuditedFolder(contract, history.state(), newest, job.store(), !interview.recommends()));
                 if (interview.recommends()) {
                     newest.forEach(entry -> remarks.addUnconfirmed(
                             entry, interview.recommended(entry.file().name())));

@@ -124,6 +124,11 @@ record Finding(
         return new Finding(topic, other, rows, weight, recommended, text, true, revises);
     }
 
+    /** The two versions share their rows by chance. */
+    Finding byChance() {
+        return new Finding(topic, other, rows, weight, Doubt.Answer.ADD, text, false, revises);
+    }
+
     /** Also names a finding that speaks against its answer, and that no answer is about. */
     Finding despite(Finding against) {
         Message both = Message.all(List.of(against.text, text));

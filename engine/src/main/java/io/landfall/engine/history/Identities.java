@@ -29,7 +29,7 @@ final class Identities {
     private static final int MAX_RIVALS = 16;
 
     /** Fewer pairs may be chance, unless no other row is left. */
-    private static final int MIN_PAIRS = 3;
+    static final int MIN_PAIRS = 3;
 
     /** In fewer rows, goods may all differ by chance. */
     private static final int MIN_DISTINCT_ROWS = 10;

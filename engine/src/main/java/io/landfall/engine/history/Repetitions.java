@@ -26,6 +26,9 @@ final class Repetitions {
     /** 1.1 compared 16 rows of each file, so it did not ask about a file that is smaller than another by more than this factor. */
     private static final int MAX_RATIO = 16;
 
+    /** A list that is so many times longer than another may have its rows by chance. */
+    private static final int MIN_RATIO_OF_CHANCE = 10;
+
     private final Rules rules;
     private final VersionRows rows;
     private final UnpairedRows unpaired;
@@ -86,7 +89,28 @@ final class Repetitions {
         }
         beyondUpdates(pending, version, isNews)
                 .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
-        return aboutOriginal(version, List.copyOf(found.values()));
+        List<Finding> all = List.copyOf(found.values());
+        return all.stream().allMatch(finding -> isChance(pending, version, finding, all.size() > 1))
+                ? all.stream().map(Finding::byChance).toList()
+                : aboutOriginal(version, all);
+    }
+
+    /**
+     * Whether a short list and a long one of another name share a row by chance, as a small branch sells what a large one does. Rows
+     * without dates do if they are very few, or if several long lists have them and count side by side.
+     */
+    private boolean isChance(Pending pending, Version version, Finding finding, boolean hasSeveral) {
+        Version other = finding.other();
+        long mine = version.stored().rows();
+        long theirs = other.stored().rows();
+        return rules.is(SeriesRules.Kind.ADDITIONS)
+                && rules.key().isEmpty()
+                && finding.topic() == Topic.REPEATS
+                && !rules.hasDatedRows()
+                && Math.max(mine, theirs) > MIN_RATIO_OF_CHANCE * Math.min(mine, theirs)
+                && (finding.rows() < Identities.MIN_PAIRS || (hasSeveral && mine < theirs && pending.counts(other)))
+                && !Revision.mayHaveOneSource(version, other)
+                && !Revision.of(version.name()).hasOtherMarks(Revision.of(other.name()));
     }
 
     /** A corrected copy may equal another month. The answer that replaces its original must not end that month. */

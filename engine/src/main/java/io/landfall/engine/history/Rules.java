@@ -173,6 +173,11 @@ public final class Rules {
         return hasSeries() && isUndated(one) && isUndated(other);
     }
 
+    /** Whether the rows have a time of their own, and not only the date of their file. */
+    boolean hasDatedRows() {
+        return time.isPresent() && !time.equals(contract.series().flatMap(SeriesRules::dateColumn));
+    }
+
     static boolean isUndated(Version version) {
         return version.facts().span().isEmpty() && version.facts().date().isEmpty();
     }

@@ -82,6 +82,37 @@ public final class FolderAudit {
         }
         searchWithout(FolderRows::labels, FolderAudit::isLacking);
         searchWithout(FolderRows::labels, values -> isLacking(values) || isStatus(values));
+        searchWithoutCounts(columns);
+    }
+
+    /**
+     * Integers that vary within a file are counts, and may be revised, if the time and the other labels distinguish all rows of each file.
+     * A file with one row for each day is the usual case.
+     */
+    private void searchWithoutCounts(FolderRows columns) {
+        if (columns.integers().isEmpty() || !successors.areOpen()) {
+            return;
+        }
+        List<Integer> kept = IntStream.range(0, columns.labels().size())
+                .filter(column -> !columns.integers().get(column)
+                        || files.stream()
+                                .allMatch(file -> distinct(file.rows().labels().get(column)) <= 1))
+                .boxed()
+                .toList();
+        Function<FolderFile, long[]> identity = file -> hashes(
+                file,
+                file.rows().times(),
+                kept.stream().map(file.rows().labels()::get).toList());
+        if (files.stream()
+                .allMatch(file -> distinct(identity.apply(file)) == file.rows().size())) {
+            successors.search(identity, Proof.ONE_FOR_ONE);
+        }
+    }
+
+    private static int distinct(long[] hashes) {
+        Slots slots = new Slots(hashes.length);
+        Arrays.stream(hashes).forEach(slots::add);
+        return slots.size();
     }
 
     /** Searches by the time and some columns, without those that are doubtful by their numbers of values in each file. */

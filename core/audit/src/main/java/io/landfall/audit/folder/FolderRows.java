@@ -11,6 +11,7 @@ import java.util.List;
  * @param keys the columns that identify a row, if there are any
  * @param times the column that dates a row, if there is one
  * @param labels its other texts, codes and dates
+ * @param integers the indexes of the labels that may be counts as well as codes
  * @param amounts of the first total; 0 where there is none
  * @param ended the indexes of the rows that don't count
  */
@@ -20,6 +21,7 @@ public record FolderRows(
         List<long[]> keys,
         List<long[]> times,
         List<long[]> labels,
+        BitSet integers,
         List<long[]> figures,
         double[] amounts,
         BitSet ended) {

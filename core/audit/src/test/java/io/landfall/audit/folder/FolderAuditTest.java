@@ -27,6 +27,7 @@ class FolderAuditTest {
                         List.of(),
                         List.of(column.apply(0)),
                         List.of(column.apply(1), column.apply(2)),
+                        new BitSet(),
                         List.of(column.apply(3)),
                         cells.stream()
                                 .mapToDouble(row -> Double.parseDouble(row[3]))

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
+import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
@@ -183,18 +184,31 @@ public final class RowShape {
         Predicate<String> isTime = name -> time.equals(Optional.of(name));
         // Two rigs may record at the same time, so only all its values identify a reading.
         boolean areReadings = Recording.of(contract).isPresent();
+        List<String> others = (areReadings ? compared : labels)
+                .stream().filter(isTime.negate()).toList();
+        BitSet integers = new BitSet();
+        IntStream.range(0, others.size())
+                .filter(at -> !areReadings && mayBeCount(others.get(at)))
+                .forEach(integers::set);
         return new FolderRows(
                 days,
                 rules.key().stream().map(cells).toList(),
                 labels.stream().filter(isTime).map(cells).toList(),
-                (areReadings ? compared : labels)
-                        .stream().filter(isTime.negate()).map(cells).toList(),
+                others.stream().map(cells).toList(),
+                integers,
                 compared.stream()
                         .filter(name -> !areReadings && !numberedLabels.contains(name) && !isTime.test(name))
                         .map(cells)
                         .toList(),
                 amounts,
                 ended);
+    }
+
+    private boolean mayBeCount(String name) {
+        return contract.columns().stream()
+                .anyMatch(column -> column.name().equals(name)
+                        && column.type() instanceof ColumnType.Int64
+                        && !SummedHeaders.isCode(column.source()));
     }
 
     /** A few of the compared columns. Rows that differ in these are not equal. */
