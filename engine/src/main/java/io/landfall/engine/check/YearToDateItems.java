@@ -92,7 +92,7 @@ public final class YearToDateItems {
     }
 
     /**
-     * The labels that identify an item. One that tells all rows apart is enough, so that an employee may change departments. A
+     * The labels that identify an item. One that differs in all rows is enough, so that an employee may change departments. A
      * month's name identifies nothing, nor does a payslip's number where other labels recur.
      */
     private static List<Integer> identity(List<Item> later, List<Item> earlier) {
@@ -110,7 +110,7 @@ public final class YearToDateItems {
         if (recurring.values().stream().anyMatch(count -> count > 0)) {
             recurring.values().removeIf(count -> count == 0);
         }
-        // Row numbers recur whoever has left, so the label that shows the most leavers decides.
+        // Row numbers recur even if an item has left, so the label with the fewest recurring values decides.
         return recurring.keySet().stream()
                 .filter(label -> values(earlier, label).size() == earlier.size())
                 .min(Comparator.comparing(recurring::get))

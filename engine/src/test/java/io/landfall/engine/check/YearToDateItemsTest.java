@@ -68,7 +68,7 @@ class YearToDateItemsTest {
     }
 
     @Test
-    void itemsMayBeToldApartBySeveralLabels() {
+    void severalLabelsTogetherMayIdentifyAnItem() {
         Check check = check(
                 month("2026-02", "North,rent,20", "North,power,6", "South,power,8"),
                 List.of(month("2026-01", "North,rent,10", "North,power,3", "South,rent,12")));
