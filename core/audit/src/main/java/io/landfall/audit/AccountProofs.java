@@ -3,7 +3,9 @@ package io.landfall.audit;
 import io.landfall.audit.LeftLine.Verdict;
 import io.landfall.format.value.Rounding;
 import io.landfall.format.value.RowLabels;
+import io.landfall.format.value.TotalLabel;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * Proves the lines around the payments of an account, which may look just like them: the turnover of each side, and two balances that
@@ -56,6 +59,30 @@ final class AccountProofs {
                         below.subList(0, Math.min(MAX_LINES, below.size())));
             }
         }
+        Optional.ofNullable(byPlace.get(rows.slots())).ifPresent(last -> proveTotal(last.get(last.size() - 1)));
+    }
+
+    /** Someone may have added up the whole column, with the balances. That neither proves them, nor makes them payments. */
+    private void proveTotal(LeftLine line) {
+        boolean hasCalledEnds = Stream.of(0, rows.slots())
+                .allMatch(
+                        place -> byPlace.getOrDefault(place, List.of()).stream().anyMatch(AccountProofs::isCalled));
+        List<LeftLine> balances = byPlace.values().stream()
+                .flatMap(List::stream)
+                .filter(each -> each.isOfAccount || (hasCalledEnds && isCalled(each)))
+                .toList();
+        boolean hasAll = !balances.isEmpty()
+                && line.stated()
+                        .anyMatch(column -> Math.abs(DoubleStream.concat(
+                                                        Arrays.stream(rows.figures()[column], 0, rows.slots()),
+                                                        balances.stream().mapToDouble(each -> each.figures[column]))
+                                                .filter(Double::isFinite)
+                                                .sum()
+                                        - line.figures[column])
+                                < HALF_CENT);
+        if (hasAll && (line.isUnlike || line.look.label() != TotalLabel.NONE)) {
+            accept(line);
+        }
     }
 
     private void prove(int column, int from, int to, Optional<LeftLine> opening, List<LeftLine> below) {
@@ -97,6 +124,7 @@ final class AccountProofs {
     }
 
     private static void accept(LeftLine line) {
+        line.isOfAccount = true;
         if (!line.is(Verdict.PROVEN)) {
             line.verdict = Verdict.PROVEN;
             line.run = Optional.empty();

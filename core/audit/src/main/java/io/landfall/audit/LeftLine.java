@@ -26,6 +26,9 @@ final class LeftLine {
     /** Whether nothing but a guess speaks against taking it as a row. */
     boolean looksLikeARow;
 
+    /** Whether it is proven to be a balance or a turnover of an account. */
+    boolean isOfAccount;
+
     /** The rows whose sum it has or nearly has. */
     Optional<RunningSums.Run> run = Optional.empty();
 

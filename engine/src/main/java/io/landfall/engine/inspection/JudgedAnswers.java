@@ -19,6 +19,7 @@ import io.landfall.format.record.Row;
 import io.landfall.format.source.ContentLimits;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.value.RowLabels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -81,6 +82,19 @@ final class JudgedAnswers implements Decisions.Asker {
                     .orElse(0L);
         }
 
+        /** A total of the whole column includes an opening and a closing balance, and does not make them payments. */
+        boolean leavesOutBalances() {
+            return found
+                            .layout()
+                            .flatMap(TableLayout::statement)
+                            .flatMap(own -> own.item(Statement.Kind.UNPROVEN))
+                            .stream()
+                            .flatMap(item -> item.excerpts().stream())
+                            .filter(line -> line.cells().stream().anyMatch(RowLabels::namesBalance))
+                            .count()
+                    > 1;
+        }
+
         /** The check has a detail if only subtotals agree. */
         boolean agreesWithTotal() {
             return has(
@@ -139,6 +153,7 @@ final class JudgedAnswers implements Decisions.Asker {
                 .filter(result -> !result.choice.value().equals(Decisions.KEEP)
                         || question.subject().equals("written-once")
                         || (result.agreesWithTotal()
+                                && results.stream().noneMatch(Result::leavesOutBalances)
                                 && results.stream()
                                                 .filter(Result::agreesWithTotal)
                                                 .count()

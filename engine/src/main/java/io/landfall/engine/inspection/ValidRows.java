@@ -71,7 +71,8 @@ final class ValidRows {
     /** The screen of the rows has looked for the names of balances. */
     private boolean hasTurnovers() {
         return (side >= 0 || kinds.contains(CellKind.TIME))
-                && !Accounts.in(figures, line -> false, line -> false).isEmpty();
+                && !Accounts.in(figures, line -> false, line -> false, any -> true)
+                        .isEmpty();
     }
 
     private boolean hasOddLabel(TypedBatch batch, int label, boolean isLast) {

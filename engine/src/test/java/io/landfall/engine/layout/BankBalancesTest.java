@@ -93,6 +93,49 @@ class BankBalancesTest {
                 """)).containsExactly("Timber", "Paint");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {";Total;6540.90;;", ";;6540.90;;", "2026-03-31;Total;6540.90;EUR;K"})
+    void leavesOutBalancesThatATotalOfTheWholeColumnIncludes(String total) throws IOException {
+        assertThat(details(HEADER + "2026-03-01;Algsaldo;733.19;EUR;K\n" + PAYMENTS + """
+                2026-03-31;Käive;603.47;EUR;D
+                2026-03-31;Käive;1490.35;EUR;K
+                2026-03-31;Lõppsaldo;1620.07;EUR;K
+                """ + total + "\n"))
+                .isEqualTo(DETAILS);
+    }
+
+    @Test
+    void aTotalOfTheWholeColumnHidesNoMonthWithOnlyDebits() throws IOException {
+        assertThat(details(HEADER + """
+                2026-03-01;Algsaldo;733.19;EUR;K
+                2026-03-03;Timber;417.35;EUR;D
+                2026-03-14;Paint;97.67;EUR;D
+                2026-03-31;Käive;515.02;EUR;D
+                2026-03-31;Lõppsaldo;218.17;EUR;K
+                ;Total;1981.40;;
+                """)).containsExactly("Timber", "Paint");
+    }
+
+    @Test
+    void aTotalOfTheWholeColumnMakesNoPaymentsOfBalancesThatDoNotAddUp() throws IOException {
+        String text = HEADER + "2026-03-01;Opening balance;733.19;EUR;K\n" + PAYMENTS
+                + "2026-03-31;Closing balance;1520.07;EUR;K\n;Total;4347.08;;\n";
+        DatasetContract contract =
+                Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
+
+        assertThat(Reading.question(contract, text).text().english()).contains("2 (", "8 (");
+        assertThat(Reading.recommended(contract, text).rows()).hasSize(5);
+    }
+
+    @Test
+    void keepsAPaymentThatIsCalledABalanceIfTheTotalIncludesIt() throws IOException {
+        String text = HEADER + PAYMENTS + "2026-03-31;Closing balance of the loan;310.00;EUR;D\n;Total;2403.82;;\n";
+        DatasetContract contract =
+                Reading.draft(Reading.file("a.csv", Reading.utf8(text))).contract();
+
+        assertThat(Reading.recommended(contract, text).rows()).hasSize(6);
+    }
+
     @Test
     void keepsAFirstPaymentThatTheTotalIncludes() throws IOException {
         assertThat(details("""

@@ -80,7 +80,9 @@ final class Evidence implements Clues {
                             body.figures,
                             index ->
                                     lines.get(index).isFixed && lines.get(index).isRow(),
-                            index -> lines.get(index).has(Sign.BALANCE_WORD))
+                            index -> lines.get(index).has(Sign.BALANCE_WORD),
+                            index -> !lines.get(index).isFixed
+                                    && !lines.get(index).isUsual())
                     .stream()
                     .mapToObj(lines::get)
                     .toList();

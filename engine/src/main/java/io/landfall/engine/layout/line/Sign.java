@@ -125,7 +125,7 @@ enum Sign {
     SHARE(6, 0, 0),
     /** It stands below the last total, and has a tax on that at a usual rate, or the amount with that tax. */
     TAX(0, 0, 10),
-    /** It has a balance or a turnover of the payments around it. */
+    /** It has a balance or a turnover of the payments around it, or a total that includes these. */
     BALANCE(0, 0, 14),
     /** It has the sums of the lines that stand at its place in other blocks, as a country's 2024 has those of its regions' 2024. */
     INTERLEAVED(5, 0, 0),

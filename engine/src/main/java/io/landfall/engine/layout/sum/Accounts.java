@@ -2,6 +2,7 @@ package io.landfall.engine.layout.sum;
 
 import io.landfall.format.value.Rounding;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * Payments recur and add up to each other, so one match proves nothing. It takes two different sums on one date, or two lines that are
- * called balances. A file may have several such statements, one below the other.
+ * called balances. A file may have several such statements, one below the other, and below them a total of the whole column.
  */
 public final class Accounts {
     private static final int MAX_COLUMNS = 4;
@@ -33,7 +34,12 @@ public final class Accounts {
     private final int column;
     private final IntPredicate isRow;
     private final IntPredicate isCalled;
+
+    /** Those with a figure, but for {@link #total}. */
     private final int[] lines;
+
+    /** The last line if it adds up all others as they are written; otherwise -1. */
+    private final int total;
 
     /** The payments of one side: their sum, and the largest. */
     private record Side(double sum, double largest, int count) {
@@ -59,31 +65,47 @@ public final class Accounts {
         static final End NONE = new End(0, false);
     }
 
-    private Accounts(Figures figures, int column, IntPredicate isRow, IntPredicate isCalled) {
+    private Accounts(Figures figures, int column, IntPredicate isRow, IntPredicate isCalled, IntPredicate mayBeTotal) {
         this.figures = figures;
         this.column = column;
         this.isRow = isRow;
         this.isCalled = isCalled;
-        this.lines = IntStream.range(0, figures.size())
+        int[] all = IntStream.range(0, figures.size())
                 .filter(line -> !Double.isNaN(figures.value(line, column)))
                 .toArray();
+        int last = all.length - 1;
+        boolean hasTotal = last > 0
+                && mayBeTotal.test(all[last])
+                && !isCalled.test(all[last])
+                && isNear(
+                        figure(all[last]),
+                        Arrays.stream(all, 0, last).mapToDouble(this::figure).sum());
+        this.lines = hasTotal ? Arrays.copyOf(all, last) : all;
+        this.total = hasTotal ? all[last] : -1;
     }
 
     /**
-     * The lines that are proven to be balances or turnovers.
+     * The lines that are proven to be balances or turnovers, and a total that includes them.
      *
      * @param isRow whether a line is known to be a row
      * @param isCalled whether it is called an opening or a closing balance
+     * @param mayBeTotal whether it is unlike the payments
      */
-    public static BitSet in(Figures figures, IntPredicate isRow, IntPredicate isCalled) {
+    public static BitSet in(Figures figures, IntPredicate isRow, IntPredicate isCalled, IntPredicate mayBeTotal) {
         BitSet found = new BitSet();
         for (int column = 0; column < Math.min(MAX_COLUMNS, figures.columns()) && !figures.isFolded(); column++) {
-            new Accounts(figures, column, isRow, isCalled).addTo(found);
+            Accounts without = new Accounts(figures, column, isRow, isCalled, mayBeTotal);
+            BitSet proven = without.proven();
+            // A closing balance that has no name or date adds up the column too.
+            BitSet asClosing =
+                    without.total < 0 ? proven : new Accounts(figures, column, isRow, isCalled, any -> false).proven();
+            found.or(asClosing.cardinality() > proven.cardinality() ? asClosing : proven);
         }
         return found;
     }
 
-    private void addTo(BitSet found) {
+    private BitSet proven() {
+        BitSet found = new BitSet();
         int first = 0;
         Turnover rest = Turnover.NONE;
         int at = 1;
@@ -101,6 +123,10 @@ public final class Accounts {
                 rest = plus(rest, lines[at++]);
             }
         }
+        if (total >= 0 && !found.isEmpty()) {
+            found.set(total);
+        }
+        return found;
     }
 
     private End endAt(int at, int first, Turnover rest) {
