@@ -172,6 +172,7 @@ public final class Audit {
             lines.forEach(row -> source.figures
                     .apply(row, field)
                     .filter(value -> Math.abs(value.scale()) < MAX_SCALE)
+                    .map(value -> value.multiply(fields.get(field).factor()))
                     .ifPresent(value -> sums.set(
                             column,
                             sums.get(column)

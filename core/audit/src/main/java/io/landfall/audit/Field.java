@@ -1,5 +1,6 @@
 package io.landfall.audit;
 
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -9,11 +10,12 @@ import java.util.function.Predicate;
  *
  * @param name the header that the contract declares for it; empty if it is not stored
  * @param amount its place among the columns of the statement, or -1
+ * @param factor by which the statement converts its cells to the unit of its column
  */
-public record Field(String name, Type type, int amount) {
+public record Field(String name, Type type, int amount, BigDecimal factor) {
 
     /** A field that no column reads. */
-    public static final Field UNREAD = new Field("", Type.UNREAD, -1);
+    public static final Field UNREAD = new Field("", Type.UNREAD, -1, BigDecimal.ONE);
 
     /** What its column holds. */
     public enum Type {

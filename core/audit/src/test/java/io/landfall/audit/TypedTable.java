@@ -2,6 +2,7 @@ package io.landfall.audit;
 
 import io.landfall.format.record.Row;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,11 @@ class TypedTable implements Rows {
             fields.add(
                     name.isEmpty()
                             ? Field.UNREAD
-                            : new Field(name.replace("#", ""), type, type == Field.Type.FIGURE ? amounts++ : -1));
+                            : new Field(
+                                    name.replace("#", ""),
+                                    type,
+                                    type == Field.Type.FIGURE ? amounts++ : -1,
+                                    BigDecimal.ONE));
         }
         cells.add(row(1, lines.get(0).replace("#", "")));
         for (int at = 1; at < lines.size(); at++) {

@@ -135,7 +135,11 @@ public final class FileAudit {
                     table.entry(),
                     "",
                     AuditedColumns.of(
-                            declared, amounts, columnOfField, text.dialect().delimiter()),
+                            declared,
+                            Optional.of(table),
+                            amounts,
+                            columnOfField,
+                            text.dialect().delimiter()),
                     titles.followedBy(body),
                     rows(index),
                     count,
@@ -157,7 +161,7 @@ public final class FileAudit {
         return new AuditedTable(
                 table.entry(),
                 sheet.name(),
-                AuditedColumns.of(declared, amounts, all, (char) 0),
+                AuditedColumns.of(declared, Optional.of(table), amounts, all, (char) 0),
                 sheet.grid(own, 1, true, table.fields().mergedOnce()),
                 rows(index),
                 count,

@@ -43,6 +43,7 @@ final class SampleAudit {
                 "",
                 AuditedColumns.of(
                         contract,
+                        Optional.of(table),
                         AuditedColumns.amounts(contract, Optional.of(layout)),
                         table.fields().columnOfField(),
                         (char) 0),

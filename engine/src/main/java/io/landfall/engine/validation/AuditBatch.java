@@ -86,6 +86,7 @@ public final class AuditBatch {
         }
         AuditedTable.Columns columns = AuditedColumns.of(
                 context.contract(),
+                context.table(),
                 amounts,
                 context.columnOfField(),
                 context.isDelimited() ? context.dialect().delimiter() : 0);

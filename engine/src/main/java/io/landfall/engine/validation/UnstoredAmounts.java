@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.Total;
+import io.landfall.engine.check.AuditedColumns;
 import io.landfall.engine.check.UnstoredRows;
 import io.landfall.engine.check.UnstoredRows.Held;
 import io.landfall.engine.manifest.CellEdit;
@@ -87,10 +88,13 @@ final class UnstoredAmounts {
         for (Map.Entry<CellEdit, String> cell : batch.beneathCarried().entrySet()) {
             CellEdit edit = cell.getKey();
             Optional<BigDecimal> now =
-                    edit.column().equals(name) ? amount(cell.getValue(), column, cells) : Optional.empty();
-            Optional<BigDecimal> before = BatchSums.number(edit.from());
+                    edit.column().equals(name) ? amount(batch, cell.getValue(), column, cells) : Optional.empty();
+            boolean wasRejected = edit.author().reason().isEmpty();
+            BigDecimal factor = wasRejected ? factor(batch, column) : BigDecimal.ONE;
+            Optional<BigDecimal> before = BatchSums.number(edit.from()).map(factor::multiply);
             // A statement takes the correction of a rejected row for what the file has.
-            Optional<BigDecimal> stated = edit.author().reason().isEmpty() ? BatchSums.number(edit.to()) : before;
+            Optional<BigDecimal> stated =
+                    wasRejected ? BatchSums.number(edit.to()).map(factor::multiply) : before;
             if (now.isPresent()
                     && stated.isPresent()
                     && before.filter(old -> old.compareTo(now.get()) == 0).isEmpty()) {
@@ -119,7 +123,7 @@ final class UnstoredAmounts {
             SliceBatch batch, BitSet rows, int column, int field, CellCheck cells, IntUnaryOperator signs) {
         return rows.stream()
                 .filter(row -> !batch.isMalformed(row) && batch.fieldCount(row) > field && signs.applyAsInt(row) != 0)
-                .mapToObj(row -> amount(text(batch, column, row), column, cells)
+                .mapToObj(row -> amount(batch, text(batch, column, row), column, cells)
                         .map(amount -> signs.applyAsInt(row) < 0 ? amount.negate() : amount))
                 .flatMap(Optional::stream)
                 .map(amount -> new Held(1, amount))
@@ -154,13 +158,21 @@ final class UnstoredAmounts {
     }
 
     /** A number that its column refuses, such as 2.5 among integers, is part of the total too. */
-    private static Optional<BigDecimal> amount(String cell, int column, CellCheck cells) {
+    private static Optional<BigDecimal> amount(SliceBatch batch, String cell, int column, CellCheck cells) {
         String text = Row.trimmed(cell);
         if (Vocabulary.isMissing(text)) {
             return Optional.of(BigDecimal.ZERO);
         }
         return cells.value(column, text)
                 .flatMap(PlainValues::number)
-                .or(() -> WrittenNumber.of(text).flatMap(number -> number.value("")));
+                .or(() -> WrittenNumber.of(text)
+                        .flatMap(number -> number.value(""))
+                        .map(factor(batch, column)::multiply));
+    }
+
+    private static BigDecimal factor(SliceBatch batch, int column) {
+        RangeContext context = batch.context();
+        return AuditedColumns.factor(
+                context.table(), context.contract().columns().get(column));
     }
 }
