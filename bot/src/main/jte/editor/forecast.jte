@@ -2,6 +2,7 @@
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.internal.proposal.Forecast
 @import io.landfall.contract.internal.proposal.Survey
+@import io.landfall.engine.draft.AmountHeaders
 @import java.time.YearMonth
 @import java.util.Set
 @import java.util.TreeSet
@@ -16,6 +17,7 @@
   @else
     !{Forecast forecast = survey.forecast().get(); boolean hasMonths = forecast.rows().keySet().stream().anyMatch(month -> !month.isEmpty());}
     @if(forecast.files() > 0)
+      @if(!forecast.figures().isEmpty() && !AmountHeaders.candidates(contract).isEmpty())<p id="candidates" class="hint">${texts.get("proposal.candidates")}</p>@endif
       <div class="wide" tabindex="0" role="region" aria-label="${texts.get("proposal.months")}">
         <table>
           <thead><tr>

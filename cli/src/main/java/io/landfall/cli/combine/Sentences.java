@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 /** A table in plain sentences, for the terminal and the workbook. They have external text, which the caller must make safe. */
 record Sentences(Table table) {
+    static final String CANDIDATES = "These columns may be amounts. Their sums are not checked, and none is the total:";
+
     private static final int MAX_NAMES = 8;
     private static final int MAX_CANDIDATES = 12;
 
@@ -104,7 +106,7 @@ record Sentences(Table table) {
             lines.add("  and " + (table.candidates().size() - MAX_CANDIDATES) + " more, which --json lists");
         }
         if (!lines.isEmpty()) {
-            lines.add(0, "These columns may be amounts. Their sums are not checked, and none is the total:");
+            lines.add(0, CANDIDATES);
         }
         return lines;
     }

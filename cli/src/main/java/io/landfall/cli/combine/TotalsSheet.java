@@ -48,6 +48,7 @@ final class TotalsSheet {
         rules.zoneOfRows()
                 .ifPresent(zone -> add(Line.Style.PLAIN, ZoneNames.beside(zone).english()));
         PeriodTotals.of(table, Integer.MAX_VALUE).forEach(this::add);
+        addCandidates();
         sentences.missing(remarks).forEach(missing -> add(Line.Style.WARNING, missing));
         remarks.unproven
                 .warnings(file -> !table.otherFiles().contains(file))
@@ -74,6 +75,17 @@ final class TotalsSheet {
         lines.add(new Line(Line.Style.HEADER, grid.line(0)));
         for (int i = 1; i < grid.height(); i++) {
             lines.add(new Line(i == grid.height() - 1 ? Line.Style.BOLD : Line.Style.PLAIN, grid.line(i)));
+        }
+    }
+
+    private void addCandidates() {
+        if (!table.candidates().isEmpty()) {
+            add(Line.Style.PLAIN, "");
+            add(Line.Style.PLAIN, Sentences.CANDIDATES);
+            lines.add(new Line(Line.Style.HEADER, List.of("Column", "Sum")));
+            table.candidates()
+                    .forEach(figure -> lines.add(
+                            new Line(Line.Style.PLAIN, PeriodTotals.column(table.contract(), figure, List.of()))));
         }
     }
 

@@ -82,6 +82,43 @@ class CombineStatementTest {
     }
 
     @Test
+    void theWorkbookHasTheSumsOfAllThatMayBeAmountsIfNoneLeads() throws IOException {
+        file("a.csv", "Day,Boat,Cod,Hake\n2026-05-04,Tern,12,3\n2026-05-19,Skua,7,9\n2026-05-23,Auk,21,4\n");
+
+        combine("all.xlsx");
+
+        assertThat(sheets(root.resolve("all.xlsx")).get("Totals"))
+                .containsSequence(Sentences.CANDIDATES, "Column|Sum", "Cod|40.0", "Hake|16.0");
+    }
+
+    @Test
+    void theLinesThatAConvertedFileLeavesOutHaveTheUnitOfTheColumn() throws IOException {
+        file(
+                "2026-03.csv",
+                """
+                day,item,"Amount, thousand RUB"
+                2026-03-01,tea,1.5
+                2026-03-02,fig,20.25
+                2026-03-03,rye,4.7
+                2026-03-32,oil,0.6
+                """
+                        + IntStream.rangeClosed(1, 31)
+                                .mapToObj(day -> "2026-03-%02d,oat %d,0.1\n".formatted(day, day))
+                                .collect(Collectors.joining())
+                        + "Total,,30.15\n");
+        file(
+                "2026-04.csv",
+                "day,item,\"Amount, RUB\"\n2026-04-01,tea,1150\n2026-04-02,fig,2025\n2026-04-03,rye,4700\n");
+
+        assertThat(combine("all.csv"))
+                .containsPattern("In the files +68,175(.00)? ")
+                .containsPattern("sums, proven +-30,150(.00)? ")
+                .containsPattern("rejected +-600(.00)? ")
+                .containsPattern("Counted +37,425(.00)? ")
+                .doesNotContain("without some of their amounts", "reconcile");
+    }
+
+    @Test
     void theJsonNamesTheFilesAndLinesOfEachItem() throws IOException {
         months();
 

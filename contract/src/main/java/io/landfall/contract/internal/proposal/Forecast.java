@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param files how many of the newest files were processed; if that is not all, the figures are incomplete
  * @param rows those that count, by month
+ * @param figures the totals; for a table without any, the sums of the columns that may be amounts
  * @param lacking the files whose rows are not in the figures, since they ask a question or are refused
  * @param amber the files that are in the figures, and look unusual or doubtful
  */

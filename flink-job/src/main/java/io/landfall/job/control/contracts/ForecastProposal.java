@@ -14,6 +14,7 @@ import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.proposal.Forecast;
 import io.landfall.contract.internal.proposal.Survey;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.CompanionNames;
 import io.landfall.contract.ledger.Ledger;
@@ -22,6 +23,7 @@ import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ProposedContract;
+import io.landfall.engine.draft.AmountHeaders;
 import io.landfall.engine.hdfs.FileNameCodec;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.history.rows.Figure;
@@ -149,7 +151,12 @@ final class ForecastProposal {
     private static Forecast result(DirectJob job, DatasetContract contract, int files, Map<String, Message> lacking)
             throws IOException {
         History history = History.read(job.store(), contract.dataset());
-        MonthTotals totals = new MonthTotals(job.store(), contract);
+        TotalRules rules = TotalRules.of(contract);
+        List<String> candidates = AmountHeaders.candidates(contract);
+        List<Measure> measures = candidates.isEmpty()
+                ? rules.measures()
+                : candidates.stream().map(rules::measure).toList();
+        MonthTotals totals = new MonthTotals(job.store(), contract, candidates);
         long rejected = 0;
         List<Survey.Remark> amber = new ArrayList<>();
         for (CountingFile file : job.counting(history)) {
@@ -173,7 +180,7 @@ final class ForecastProposal {
         return new Forecast(
                 files,
                 totals.rows(),
-                Figure.of(TotalRules.of(contract), totals.totals()).stream()
+                Figure.of(rules, measures, totals.totals()).stream()
                         .limit(MAX_FIGURES)
                         .map(figure -> new Forecast.Figure(
                                 figure.measure().column(), figure.unit(), figure.total(), figure.months()))

@@ -79,6 +79,21 @@ class ForecastProposalTest {
     }
 
     @Test
+    void givesTheSumsOfAllThatMayBeAmountsIfNoneLeads() throws Exception {
+        Files.writeString(
+                Files.createDirectories(inbox.resolve("catch")).resolve("2026-05.csv"),
+                "Day,Boat,Cod,Hake,Price\n2026-05-04,Tern,12,3,2.50\n2026-05-19,Skua,7,9,3.10\n2026-05-23,Auk,21,4,2.90\n");
+        propose("catch", "catch/2026-05.csv");
+
+        assertThat(new ForecastProposal(hdfs, inbox.toString())
+                        .of(new ProposedContracts(hdfs).required("catch"))
+                        .figures())
+                .extracting(figure ->
+                        figure.column() + " " + figure.total().orElseThrow().intValueExact())
+                .containsExactly("cod 40", "hake 16");
+    }
+
+    @Test
     void namesAnUnusualFileThatIsInTheFigures() throws Exception {
         for (int month = 1; month <= 6; month++) {
             StringBuilder rows = new StringBuilder("Day,Stall,Amount\n");
