@@ -37,6 +37,17 @@ final class SummedColumns {
     /** Digits of one such width may be years or codes. */
     private static final int MIN_CODE_WIDTH = 4;
 
+    /** Shares of the rows that fill a column. */
+    private static final double SPARSE = 0.1;
+
+    private static final double FEW = 0.25;
+    private static final double MOSTLY = 0.5;
+
+    /** Among so many headers of numbers, one in twenty has a word such as "count" by chance. */
+    private static final int MANY_NUMBERS = 100;
+
+    private static final int HEADERS_PER_CHANCE = 20;
+
     private final Stated stated;
     private final List<ColumnDraft> numbers;
     private final DraftColumns columns;
@@ -196,6 +207,10 @@ final class SummedColumns {
                 case PRODUCT -> isProduct(column);
                 case CURRENCY -> AmountHeaders.hasCurrency(header(column));
                 case WORD -> hasWord(column, rules);
+                case SPARSE ->
+                    filled(column) < SPARSE
+                            && those(other -> byWords.contains(other.name())).stream()
+                                    .anyMatch(other -> filled(other) > MOSTLY);
                 case SIDE_AMOUNT -> AmountHeaders.isSideAmount(column.header());
             };
             if (holds) {
@@ -237,6 +252,9 @@ final class SummedColumns {
                     .filter(column -> addsUp(column, rules) && !AmountHeaders.namesNoAmount(header(column)))
                     .forEach(sums::add);
         }
+        if (haveOnlyWords(sums) && (areBesideStock(sums, rules) || areNamedByChance(sums))) {
+            return List.of();
+        }
         if (!sums.stream().allMatch(SummedColumns::accompaniesAmount) || numbers.size() > SampledNumbers.MAX_NUMBERS) {
             return sums;
         }
@@ -245,6 +263,36 @@ final class SummedColumns {
             sums.addAll(byValues(others, !sums.isEmpty()));
         }
         return wouldLeadWrongly(sums, others) ? List.of() : sums;
+    }
+
+    private boolean haveOnlyWords(List<ColumnDraft> sums) {
+        return sums.stream()
+                .noneMatch(column -> withOwnTotal.contains(column)
+                        || isProduct(column)
+                        || AmountHeaders.hasCurrency(header(column))
+                        || Vocabulary.occursIn(Meaning.SUM_OF_MONEY, header(column)));
+    }
+
+    /** An undated list of stocks is not about the movements that a few of its rows have. */
+    private boolean areBesideStock(List<ColumnDraft> sums, TotalRules rules) {
+        return rules.time().isEmpty()
+                && sums.stream().mapToDouble(this::filled).sum() < FEW
+                && those(column -> AmountHeaders.isStock(header(column))).stream()
+                        .anyMatch(stock -> filled(stock) > MOSTLY);
+    }
+
+    private boolean areNamedByChance(List<ColumnDraft> sums) {
+        return numbers.size() >= MANY_NUMBERS
+                && HEADERS_PER_CHANCE * sums.size() <= numbers.size()
+                && sums.stream().allMatch(column -> column.type().logicalType().equals("integer"));
+    }
+
+    /** The share of the rows that have a value. A column that a cross table gives has one in all. */
+    private double filled(ColumnDraft column) {
+        return columns.merged(column.name())
+                .map(profile -> (double) profile.count(Sign.VALUE)
+                        / Math.max(1, profile.count(Sign.VALUE) + profile.count(Sign.EMPTY)))
+                .orElse(1.0);
     }
 
     /**

@@ -17,6 +17,8 @@ enum TotalSign {
     CURRENCY(2),
     /** Its header names an amount, a quantity or counted events; in snapshots also a stock or a running count. */
     WORD(1),
+    /** Few rows fill it, and most fill another sum. Its words alone don't make it the total. */
+    SPARSE(-9),
     /** A discount, a fine, a fee or a tax. It is added up, but comes after all other sums. */
     SIDE_AMOUNT(-32);
 

@@ -136,6 +136,46 @@ class SummedColumnsTest {
                 .isEmpty();
     }
 
+    /** Of 24 undated rows, all fill the first number, and every nth the second. */
+    private static List<String> sumsOfList(String headers, int nth) throws IOException {
+        return draft(IntStream.range(0, 24)
+                        .mapToObj(row -> "Part " + (char) ('A' + row) + "," + (101 + row * row * 37 % 211) + ","
+                                + (row % nth == 0 ? String.valueOf(3 + row * 5 % 17) : "") + "\n")
+                        .collect(Collectors.joining("", "Item," + headers + "\n", "")))
+                .overview()
+                .sums();
+    }
+
+    @Test
+    void aWordAloneDoesNotMakeAColumnLeadThatFewRowsFill() throws IOException {
+        assertThat(sumsOfList("Quantity,Paid", 12)).containsExactly("quantity", "paid");
+        assertThat(sumsOfList("Quantity,Paid", 3)).containsExactly("paid", "quantity");
+        assertThat(sumsOfList("Quantity,Paid EUR", 12)).containsExactly("paid_eur", "quantity");
+    }
+
+    @Test
+    void rareMovementsAreNotTheTotalOfAListOfStocks() throws IOException {
+        assertThat(sumsOfList("Stock,Sold", 6)).isEmpty();
+        assertThat(sumsOfList("Stock,Sold", 2)).containsExactly("sold");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Retry count,20,1", "Retry count,120,0", "Amount,120,1"})
+    void aCountAmongManyNumbersIsNoTotal(String header, int others, int sums) throws IOException {
+        String text = IntStream.range(0, 6)
+                .mapToObj(row -> IntStream.range(0, others)
+                        .mapToObj(field -> row == 0 ? "Probe x" + field : (row * row * 31 + field * 7) % 89 + ".37")
+                        .collect(Collectors.joining(
+                                ",",
+                                row == 0
+                                        ? "Site," + header + ","
+                                        : "Hut " + (char) ('A' + row) + "," + row * 7 % 11 + ",",
+                                "\n")))
+                .collect(Collectors.joining());
+
+        assertThat(draft(text).overview().sums()).hasSize(sums);
+    }
+
     @Test
     void aNumberThatMayBeTheAmountIsNoSideColumn() throws IOException {
         String rows = "3,14.20,2.5 1,3.75,2.0 8,88.00,1.5 2,9.10,4.0";
