@@ -99,6 +99,19 @@ class OfficeFoldersTest {
                 .contains("sales Leeds.csv", "sales York.csv");
     }
 
+    @Test
+    void theRunningNumbersOfAHeaderAndATotalAreNoFigures() throws IOException {
+        List<String> lines = List.of(
+                "1,,pcs,EUR", "2,rope,14,70.50", "3,tar,3,21.00", "4,oars,9,310.25", "5,nets,41,99.00", "6,Total,67,500.75");
+        write("sales", ",Goods,Quantity,Amount", lines.size(), lines::get);
+
+        JsonNode json = combine();
+
+        assertThat(json.get("rows").asInt()).isEqualTo(4);
+        assertThat(json.get("questions")).isEmpty();
+        assertThat(json.get("warnings")).isEmpty();
+    }
+
     private static List<String> texts(JsonNode json, String field) {
         return json.get(field).valueStream().map(JsonNode::asText).toList();
     }

@@ -107,6 +107,20 @@ final class Surroundings {
                 && line.place == rows.slots();
     }
 
+    /** A program that numbers all lines also numbers a header's second line, which has different words where rows have figures. */
+    private boolean isNumberedHeader(LeftLine line) {
+        return line.place == 0
+                && line.stated().allMatch(column -> column == 0)
+                && rows.slots() > 1
+                && IntStream.of(0, 1).allMatch(slot -> rows.figures()[0][slot] == line.figures[0] + slot + 1)
+                && IntStream.of(rows.figureFields)
+                                .filter(field -> Cells.isWord(line.row, field))
+                                .mapToObj(line.row::text)
+                                .distinct()
+                                .count()
+                        > 1;
+    }
+
     private boolean hasYears(int column) {
         return 2
                         * Arrays.stream(rows.figures()[column], 0, rows.slots())
@@ -135,6 +149,7 @@ final class Surroundings {
                                     && titles.contains(Cells.words(line.row)))
                             || hasCaptions(line)
                             || hasOnlyItsNumber(line)
+                            || isNumberedHeader(line)
                             || isNumberedHeading(line)
                             || isOwnHeader(line.row)
                             || (line.place == 0

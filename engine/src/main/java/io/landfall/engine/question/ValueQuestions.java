@@ -120,16 +120,16 @@ public final class ValueQuestions {
                 .question();
     }
 
-    /** About another unit than that of the column. Nothing shows that the two are the same, so that is not recommended. */
-    public static Question unit(Column column, String found) {
+    /** About another unit than that of the column. Without evidence that the two are the same, that is not recommended. */
+    public static Question unit(Column column, String found, boolean isLikelySame) {
         Message text = Message.of("question.unit")
                 .with("column", Decisions.shown(column.source()))
                 .with("found", found)
                 .with("unit", column.unit().orElse(""));
-        return Entry.of(Kind.UNIT, column.name(), Decisions.scope(List.of(found)), text)
+        Question question = Entry.of(Kind.UNIT, column.name(), Decisions.scope(List.of(found)), text)
                 .choice("same", Message.of("question.unit.same"))
-                .orRefuse()
-                .withoutRecommendation();
+                .orRefuse();
+        return isLikelySame ? question : question.withoutRecommendation();
     }
 
     /**

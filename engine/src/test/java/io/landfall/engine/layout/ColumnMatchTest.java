@@ -13,6 +13,8 @@ import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.row.HeaderKey;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 class ColumnMatchTest {
     private static final String RENAMED = "Day,Shop,Pieces,Revenue\n" + BODY;
@@ -67,6 +69,25 @@ class ColumnMatchTest {
                 .contains("'Van'");
         assertThatThrownBy(() -> Reading.of(ASK, "Day,Room,Guests,Hours\n" + BODY))
                 .hasMessageContaining("a table of other columns");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "patients / 1000 people, true",
+        "patients / 100 people, false",
+        "thousands / 1000 people, false",
+        "kg / 1000 people, false"
+    })
+    void recommendsTheSameUnitOnlyForARateInOtherWords(String unit, boolean isRecommended) throws IOException {
+        String table = "Town,Visits,Rate\n,pcs,%s\nAsh,14,1.5\nElm,31,2.25\nOak,8,0.5\nYew,77,3.5\n";
+        DatasetContract contract = Reading.draft(
+                        Reading.file("a.csv", Reading.utf8(table.replace("%s", "cases / 1000 people"))))
+                .contract();
+
+        Question question = Reading.question(contract, table.replace("%s", unit));
+
+        assertThat(question.kind()).isEqualTo(Question.Kind.UNIT);
+        assertThat(question.recommendsNone()).isEqualTo(!isRecommended);
     }
 
     @Test

@@ -127,7 +127,7 @@ class QuestionIdsTest {
                 "date-order@1f-path-mdy *MDY DMY");
         has(ValueQuestions.swappedDays("1f", LOAD, "", DAY, DAY), "date-order:cells-load@1f *swap keep refuse");
         has(ValueQuestions.clock("Lap", true), "unit:clock@a2baa08ca9b1 *minutes hours");
-        has(ValueQuestions.unit(LOAD, "t"), "unit:load@e3b98a4da31a same refuse");
+        has(ValueQuestions.unit(LOAD, "t", false), "unit:load@e3b98a4da31a same refuse");
         has(ValueQuestions.conversion(LOAD, "t", "kg", true, true), "unit:load@e3b98a4da31a *convert same refuse");
         has(ValueQuestions.conversion(LOAD, "t", "kg", false, false), "unit:load@e3b98a4da31a convert absent refuse");
         has(

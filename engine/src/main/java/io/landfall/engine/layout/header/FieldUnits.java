@@ -22,10 +22,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import io.landfall.format.value.Vocabulary;
 import java.util.stream.Collectors;
 
 /** Asks about the fields of a table that have another unit than their columns. Their numbers can be converted. */
 public final class FieldUnits {
+    /** One word per a power of ten. A shorter word may be the symbol of a unit. */
+    private static final Pattern RATE = Pattern.compile("(\\p{L}{4,})\\.? ?(?:/| per | je | pro | на ) ?(10[0., ]*\\p{L}.*)");
+
     private final DatasetContract contract;
     private final Frame frame;
     private final Decisions decisions;
@@ -84,8 +91,25 @@ public final class FieldUnits {
             return;
         }
         if (!unit.isEmpty() && !isSame(column.unit().orElse(unit), unit)) {
-            decisions.decide(ValueQuestions.unit(column, unit));
+            decisions.decide(ValueQuestions.unit(column, unit, isRewordedRate(column, unit)));
         }
+    }
+
+    /**
+     * Whether a rate that has no total counts per the same number of something, and only calls what it counts by another word: "cases
+     * / 1,000 people" and "patients / 1,000 people".
+     */
+    private boolean isRewordedRate(Column column, String found) {
+        Matcher own = RATE.matcher(column.unit().orElse(""));
+        Matcher other = RATE.matcher(found);
+        return own.matches()
+                && other.matches()
+                && HeaderKey.of(own.group(2)).equals(HeaderKey.of(other.group(2)))
+                && !contract.overview().sums().contains(column.name())
+                && Stream.of(own.group(1), other.group(1))
+                        .noneMatch(word -> Vocabulary.isUnit(word)
+                                || !Vocabulary.scale(word).isEmpty()
+                                || !Vocabulary.measure(word).isEmpty());
     }
 
     /** Asks whether to convert; false if that is not possible. Integers and decimals might not hold the result. */

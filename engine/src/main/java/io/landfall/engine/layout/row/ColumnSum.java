@@ -49,6 +49,13 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
                 || isNear(total.value(",").orElseThrow(), withComma, count);
     }
 
+    /** Whether they add up as the running numbers before a number do: 4, 5 and 6 before 7. */
+    boolean isNextNumber(BigDecimal number) {
+        BigDecimal before =
+                number.multiply(BigDecimal.valueOf(count)).subtract(BigDecimal.valueOf(count * (count + 1) / 2));
+        return count > 2 && scale == 0 && before.compareTo(withPoint) == 0;
+    }
+
     /** Whether a number is their mean, but for rounding. */
     boolean isMean(WrittenNumber total) {
         BigDecimal rows = BigDecimal.valueOf(count);

@@ -56,6 +56,7 @@ public record TotalCheck(int matches, int means, int wrong, double distance) {
                                 < 0.5;
                 boolean isNoSum = number.isPercent()
                         || isLikeARow
+                        || sum.isNextNumber(value)
                         || isNotAdded.test(cell.getKey())
                         || value.compareTo(BigDecimal.valueOf(sum.count())) == 0
                         || value.compareTo(BigDecimal.valueOf(sum.count() + 1)) == 0;
