@@ -20,7 +20,7 @@ import io.landfall.engine.history.rows.StoredFolderRows;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class AuditedFolder {
     private final Set<String> unread;
 
     /** The files that add up others, by the ids of their versions. */
-    private final Map<String, Check> sums = new HashMap<>();
+    private final Map<String, Check> sums = new LinkedHashMap<>();
 
     /**
      * Reads the rows of the files that have ended rows or share their time.
@@ -124,14 +124,23 @@ final class AuditedFolder {
                 .toList();
     }
 
-    /** The text of each failed check. Files that lose rows have one text, so that the warning comes once. */
+    /** The text of each failed check. Files that lose rows, or that add up others, have one text, so that the warning comes once. */
     List<Message> faults(Version version) {
         Stream<Message> rows = of(version).stream()
                 .filter(FolderFinding::isFault)
                 .map(finding -> finding.kind() == Kind.LOST && lost.size() > 1
                         ? allLost()
                         : check(finding).detail());
-        return Stream.concat(rows, sum(version).map(Check::detail)).toList();
+        return Stream.concat(rows, sum(version).map(own -> sums.size() > 1 ? allSums() : own.detail()))
+                .toList();
+    }
+
+    private Message allSums() {
+        Map.Entry<String, Check> first = sums.entrySet().iterator().next();
+        return Message.of("audit.folder.sums")
+                .with("files", sums.size())
+                .with("file", state.version(first.getKey()).orElseThrow().name())
+                .with("reason", first.getValue().detail());
     }
 
     private Message allLost() {

@@ -100,9 +100,31 @@ class OfficeFoldersTest {
     }
 
     @Test
+    void theMonthlyFilesThatAddUpTheBranchesShareOneWarning() throws IOException {
+        for (int month : List.of(1, 2, 3)) {
+            IntFunction<Integer> leeds = row -> 100 + (row + 7 * month) * 53 % 71;
+            IntFunction<Integer> york = row -> 500 + (row + 11 * month) * 331 % 397;
+            write("Leeds 2026-0" + month, "Goods,Amount", 6, row -> GOODS.get(row) + "," + leeds.apply(row));
+            write("York 2026-0" + month, "Goods,Amount", 6, row -> GOODS.get(row) + "," + york.apply(row));
+            write(
+                    "England 2026-0" + month,
+                    "Goods,Amount",
+                    6,
+                    row -> GOODS.get(row) + "," + (leeds.apply(row) + york.apply(row)));
+        }
+
+        assertThat(texts(combine(), "warnings")).singleElement().asString().contains("3 files seem to add up others");
+    }
+
+    @Test
     void theRunningNumbersOfAHeaderAndATotalAreNoFigures() throws IOException {
         List<String> lines = List.of(
-                "1,,pcs,EUR", "2,rope,14,70.50", "3,tar,3,21.00", "4,oars,9,310.25", "5,nets,41,99.00", "6,Total,67,500.75");
+                "1,,pcs,EUR",
+                "2,rope,14,70.50",
+                "3,tar,3,21.00",
+                "4,oars,9,310.25",
+                "5,nets,41,99.00",
+                "6,Total,67,500.75");
         write("sales", ",Goods,Quantity,Amount", lines.size(), lines::get);
 
         JsonNode json = combine();

@@ -13,8 +13,8 @@ import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.row.HeaderKey;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ColumnMatchTest {
     private static final String RENAMED = "Day,Shop,Pieces,Revenue\n" + BODY;

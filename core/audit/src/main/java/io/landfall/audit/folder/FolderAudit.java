@@ -8,11 +8,14 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Each row that stops counting has a successor with its identity, or a snapshot, a whole later version or a person explains it. Equal
@@ -30,6 +33,9 @@ public final class FolderAudit {
 
     /** A column with more values is no status. */
     private static final int MAX_STATES = 3;
+
+    /** So many different figures don't recur by chance. */
+    private static final int MIN_FIGURES_OF_COPY = 8;
 
     private final List<FolderFile> files;
     private final boolean areSnapshots;
@@ -185,9 +191,36 @@ public final class FolderAudit {
 
     /**
      * The rows that count in two files of one scope, at the later file: equal ones, or those with one key and time. Without dates, a
-     * few are equal by chance.
+     * few are equal by chance. A copy with its texts in another spelling or language has the times and figures of its original.
      */
     public List<FolderFinding> doubledRows() {
+        List<FolderFinding> equal = doubledRows(
+                file -> file.rows().keys().isEmpty()
+                        ? file.rows().values(file.scope())
+                        : hashes(file, file.rows().keys(), file.rows().times()),
+                FolderAudit::isBeyondChance);
+        if (files.stream()
+                .map(FolderFile::rows)
+                .anyMatch(rows -> rows.labels().isEmpty() || rows.figures().isEmpty())) {
+            return equal;
+        }
+        Set<String> named = equal.stream().map(FolderFinding::file).collect(Collectors.toSet());
+        Stream<FolderFinding> copies =
+                doubledRows(
+                                file -> hashes(
+                                        file, file.rows().times(), file.rows().figures()),
+                                FolderAudit::isCopy)
+                        .stream()
+                        .filter(finding -> !named.contains(finding.file()));
+        return Stream.concat(equal.stream(), copies).toList();
+    }
+
+    /** Judges the rows of a file that have the identity of a row of an earlier one. */
+    private interface Repetition {
+        boolean isProven(FolderFile file, FolderFile other, BitSet rows);
+    }
+
+    private List<FolderFinding> doubledRows(Function<FolderFile, long[]> identity, Repetition repetition) {
         int counting = files.stream()
                 .mapToInt(file -> file.rows().size() - file.rows().ended().cardinality())
                 .sum();
@@ -196,9 +229,7 @@ public final class FolderAudit {
         List<FolderFinding> findings = new ArrayList<>();
         for (int at = 0; at < files.size(); at++) {
             FolderFile file = files.get(at);
-            long[] values = file.rows().keys().isEmpty()
-                    ? file.rows().values(file.scope())
-                    : hashes(file, file.rows().keys(), file.rows().times());
+            long[] values = identity.apply(file);
             Map<Integer, BitSet> repeated = new TreeMap<>();
             BitSet ended = file.rows().ended();
             for (int row = ended.nextClearBit(0); row < values.length; row = ended.nextClearBit(row + 1)) {
@@ -212,7 +243,7 @@ public final class FolderAudit {
                 }
             }
             repeated.forEach((other, rows) -> {
-                if (isDoubled(file, files.get(other), rows)) {
+                if (repetition.isProven(file, files.get(other), rows) && !areKept(file, files.get(other))) {
                     findings.add(
                             FolderFinding.of(Kind.TWICE, file, files.get(other).id(), rows.stream()));
                 }
@@ -221,13 +252,25 @@ public final class FolderAudit {
         return findings;
     }
 
-    private static boolean isDoubled(FolderFile file, FolderFile other, BitSet rows) {
-        boolean isBeyondChance = !file.rows().keys().isEmpty()
+    private static boolean isBeyondChance(FolderFile file, FolderFile other, BitSet rows) {
+        return !file.rows().keys().isEmpty()
                 || rows.stream().anyMatch(row -> file.rows().days()[row] != FolderRows.NO_DAY)
                 || 2 * rows.cardinality()
                         > Math.min(file.rows().size(), other.rows().size());
-        return isBeyondChance
-                && !file.keptBeside().contains(other.id())
-                && !other.keptBeside().contains(file.id());
+    }
+
+    /** Whether nearly all rows of the shorter file recur, and have figures of their own. Hours and fixed prices recur anyway. */
+    private static boolean isCopy(FolderFile file, FolderFile other, BitSet rows) {
+        if (rows.cardinality()
+                < WHOLE * Math.min(file.rows().size(), other.rows().size())) {
+            return false;
+        }
+        long[] figures = hashes(file, file.rows().figures(), List.of());
+        int distinct = distinct(rows.stream().mapToLong(row -> figures[row]).toArray());
+        return distinct >= MIN_FIGURES_OF_COPY && 2 * distinct > rows.cardinality();
+    }
+
+    private static boolean areKept(FolderFile file, FolderFile other) {
+        return file.keptBeside().contains(other.id()) || other.keptBeside().contains(file.id());
     }
 }

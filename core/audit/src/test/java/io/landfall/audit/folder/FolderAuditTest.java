@@ -64,6 +64,24 @@ class FolderAuditTest {
     }
 
     @Test
+    void aCopyWithOtherTextsCountsTwiceUnlessItsFiguresRecurAnyway() {
+        assertThat(audit(false, days("a", "saw", day -> 10 * day), days("b", "SAW", day -> 10 * day)))
+                .containsExactly("b TWICE 9 450");
+        assertThat(audit(false, days("a", "ann", day -> 7 + day % 2), days("b", "bob", day -> 7 + day % 2)))
+                .isEmpty();
+        assertThat(audit(false, days("a", "saw", day -> 10 * day), days("b", "axe", day -> 10 * Math.min(day, 8))))
+                .isEmpty();
+    }
+
+    private static FolderFile days(String id, String goods, IntFunction<Integer> amount) {
+        return file(
+                id,
+                IntStream.rangeClosed(1, 9)
+                        .mapToObj(day -> day + " " + goods + " paid " + amount.apply(day))
+                        .toArray(String[]::new));
+    }
+
+    @Test
     void oneRowSucceedsOnlyOneOfTwoEqualRows() {
         assertThat(audit(false, file("a", "1 awl paid 1", "-2 saw paid 5", "-2 saw paid 5"), file("b", "2 saw paid 5")))
                 .containsExactly("a SUCCEEDED 1 5", "a LOST 1 5");

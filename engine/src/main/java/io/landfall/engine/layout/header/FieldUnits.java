@@ -16,6 +16,7 @@ import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.engine.question.HeaderQuestions;
 import io.landfall.engine.question.ValueQuestions;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.value.Vocabulary;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,14 +25,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import io.landfall.format.value.Vocabulary;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks about the fields of a table that have another unit than their columns. Their numbers can be converted. */
 public final class FieldUnits {
     /** One word per a power of ten. A shorter word may be the symbol of a unit. */
-    private static final Pattern RATE = Pattern.compile("(\\p{L}{4,})\\.? ?(?:/| per | je | pro | на ) ?(10[0., ]*\\p{L}.*)");
+    private static final Pattern RATE =
+            Pattern.compile("(\\p{L}{4,})\\.? ?(?:/| per | je | pro | на ) ?(10[0., ]*\\p{L}.*)");
 
     private final DatasetContract contract;
     private final Frame frame;
