@@ -197,6 +197,9 @@ final class CombineFolder {
                 remarks.warnings.putIfAbsent(name, why);
             }
         });
+        interview
+                .unproven()
+                .forEach((name, why) -> remarks.warnings.merge(name, why, (own, more) -> own + "; " + more));
         List<Path> saved = new ArrayList<>();
         contractFile.ifPresent(first -> tables.forEach(table -> saved.add(
                 saved.isEmpty() ? first : first.resolveSibling(table.contract().dataset() + ContractReader.SUFFIX))));

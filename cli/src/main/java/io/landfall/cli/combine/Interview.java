@@ -48,6 +48,8 @@ final class Interview implements Questions {
     private final List<Decision> decisions = new ArrayList<>();
     private final Map<String, String> unseen = new TreeMap<>();
 
+    private final Map<String, String> unproven = new TreeMap<>();
+
     /** The questions whose recommendations were taken, by the names of their files. */
     private final Map<String, List<Question>> recommended = new HashMap<>();
 
@@ -138,6 +140,7 @@ final class Interview implements Questions {
     private void clear() {
         decisions.clear();
         unseen.clear();
+        unproven.clear();
         recommended.clear();
         ofDraft.clear();
         extended.clear();
@@ -163,6 +166,23 @@ final class Interview implements Questions {
     /** Why files look unusual that were taken although no person has looked at them, by their names. */
     Map<String, String> unseen() {
         return Collections.unmodifiableMap(unseen);
+    }
+
+    @Override
+    public void unproven(Question question, String file, Message warning) {
+        if (recommends()
+                && !question.recommendsNone()
+                && new Subject(question, List.of()).answerIn(memory).isEmpty()) {
+            unproven.merge(
+                    file,
+                    warning.english() + ". To decide yourself, run it without --yes",
+                    (first, more) -> warning.english() + "; " + first);
+        }
+    }
+
+    /** What recommended answers of the draft took without proof, by the names of files. */
+    Map<String, String> unproven() {
+        return Collections.unmodifiableMap(unproven);
     }
 
     /** The questions of a file that no person has answered. */

@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +62,57 @@ class SplitSeriesTest {
                 .singleElement()
                 .asString()
                 .contains("export 2026-04-30.csv, fuel/export 2026-05-30.csv: named like");
+    }
+
+    @Test
+    void aSeasonInEachYearIsNoGapBetweenTheFiles() throws IOException {
+        for (int year = 2018; year < 2025; year++) {
+            file(year + ".csv", "Day,Payee,Amount\n%1$d-05-15,Ada,%1$d.50\n%1$d-07-01,Bo,%1$d.25\n".formatted(year));
+        }
+
+        JsonNode result = combine(0);
+
+        assertThat(result.get("questions")).isEmpty();
+        assertThat(result.get("warnings")).isEmpty();
+    }
+
+    private static String payments(String header, String month, String shop, String before) {
+        return IntStream.rangeClosed(1, 9)
+                .mapToObj(row -> "2026-" + month + "-1" + row + "," + shop + " " + row + before + ",1" + row + "0."
+                        + month + "\n")
+                .collect(Collectors.joining("", header + "\n", ""));
+    }
+
+    @Test
+    void aMonthWithOtherHeadersWhoseValuesContinueStaysInItsTable() throws IOException {
+        file("cards 2026-03.csv", payments("Day,Payee,Amount", "03", "SHOP", ""));
+        file("cards 2026-04.csv", payments("Posted,Payee name,Note,Value", "04", "Shop", ",ink"));
+        file("cards 2026-05.csv", payments("Day,Payee,Amount", "05", "SHOP", ""));
+
+        JsonNode result = combine(0);
+
+        assertThat(result.get("furtherTables")).isEmpty();
+        assertThat(result.get("questions")).hasSize(1);
+        assertThat(result.get("warnings")).isEmpty();
+        // Each month has 110 + 120 + … + 190, and nine times its number in cents.
+        assertThat(result.get("columns").findValuesAsText("total")).contains("4051.08");
+    }
+
+    @Test
+    void warnsOnceOfAmountsThatAreJoinedWithoutProof() throws IOException {
+        file("cards 2026-03.csv", payments("Day,Payee,Amount", "03", "Shop", ""));
+        for (String month : List.of("04", "05")) {
+            file(
+                    "cards 2026-" + month + ".csv",
+                    payments("Day,Payee,Limit,Amount paid", month, "Shop", ",150")
+                            .replace("Shop", "Stall " + month));
+        }
+
+        assertThat(texts(combine(0).get("warnings")))
+                .singleElement()
+                .asString()
+                .startsWith("cards 2026-04.csv: the values do not show")
+                .contains("'Amount' and 'Amount paid'");
     }
 
     private void file(String name, String text) throws IOException {

@@ -6,6 +6,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.SummedHeaders;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -25,20 +26,34 @@ public final class UnitColumns {
     private static final Pattern EITHER =
             Pattern.compile("(?iuU)\\b(amount|total|value|balance|всего|приход|расход|остаток|значение)\\b");
 
-    private UnitColumns() {}
+    private final DatasetContract contract;
+    private final List<Column> currencies;
+    private final List<Column> units;
+
+    /** Searches the titles once, for all numbers of a contract. */
+    public UnitColumns(DatasetContract contract) {
+        this.contract = contract;
+        this.currencies = titled(contract, CURRENCY);
+        this.units = titled(contract, UNIT);
+    }
 
     /** The nearest column of currencies for money, or of units for a quantity. Empty if the number has one unit for all rows. */
     public static Optional<Column> of(DatasetContract contract, String number) {
+        return new UnitColumns(contract).find(number);
+    }
+
+    /** The same for a number of its contract. */
+    public Optional<Column> find(String number) {
         int place = contract.indexOf(number);
-        if (place < 0) {
+        if (place < 0 || (currencies.isEmpty() && units.isEmpty())) {
             return Optional.empty();
         }
         Column column = contract.columns().get(place);
         if (column.unit().isPresent() || has(column, OWN_UNIT) || SummedHeaders.isCode(column.title())) {
             return Optional.empty();
         }
-        Optional<Column> currency = nearest(contract, place, CURRENCY);
-        Optional<Column> unit = nearest(contract, place, UNIT);
+        Optional<Column> currency = nearest(currencies, place);
+        Optional<Column> unit = nearest(units, place);
         if (has(column, PRICE)) {
             return currency;
         }
@@ -63,11 +78,16 @@ public final class UnitColumns {
     }
 
     /** Of two at the same distance, the one that follows the number. */
-    private static Optional<Column> nearest(DatasetContract contract, int place, Pattern title) {
+    private Optional<Column> nearest(List<Column> columns, int place) {
+        return columns.stream()
+                .min(Comparator.comparingDouble(column -> Math.abs(contract.indexOf(column.name()) - place - 0.25)));
+    }
+
+    private static List<Column> titled(DatasetContract contract, Pattern title) {
         return OverviewColumns.categories(contract.columns()).stream()
                 .filter(column -> has(column, title))
                 .filter(column -> column.type() instanceof ColumnType.Text || SummedHeaders.isCode(column.title()))
-                .min(Comparator.comparingDouble(column -> Math.abs(contract.indexOf(column.name()) - place - 0.25)));
+                .toList();
     }
 
     private static boolean has(Column column, Pattern words) {

@@ -2,8 +2,8 @@ package io.landfall.engine.draft;
 
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.columns.ColumnChoices;
-import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.engine.draft.RenameAdvice.Advice;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.header.HeaderHistory.Field;
@@ -56,15 +56,10 @@ final class DraftHeaders {
 
     private final Set<String> summed = new HashSet<>();
 
+    private final RenameAdvice renames = new RenameAdvice(tables, heads, summed);
+
     /** The keys of the columns that a person has decided. No two of them are joined. */
     private final Set<String> decided = new HashSet<>();
-
-    /** What is recommended for headers that may be those of one column. */
-    private enum Advice {
-        JOIN,
-        APART,
-        NONE
-    }
 
     DraftHeaders(List<FileSample> files, Questions questions) {
         files.forEach(file -> tables.addAll(file.tables()));
@@ -93,28 +88,31 @@ final class DraftHeaders {
             if (!areRuns) {
                 joinUnits();
             }
-            Map<Advice, List<Match>> doubtful = new TreeMap<>();
-            for (Match match : HeaderHistory.of(heads).matches()) {
-                if (areRuns && !match.mayBeOneChannel()) {
-                    continue;
-                }
-                boolean isGuess = match.reason() == Reason.GUESS;
-                boolean isApart = mayBeTwoMeasures(match) || (isGuess && !isTotal(match.earlier()));
-                if (match.reason() == Reason.EVIDENT
-                        || (match.reason() == Reason.NAME && !match.rivals().isEmpty())
-                        || (isGuess && !isApart)) {
-                    join(match, questions);
-                } else if (!areDecided(keyOf(match.earlier()), keyOf(match.later()))) {
-                    doubtful.computeIfAbsent(isApart ? adviceIfUnlike(match) : Advice.JOIN, any -> new ArrayList<>())
-                            .add(match);
-                }
-            }
-            doubtful.forEach((advice, matches) -> joinIfConfirmed(matches, advice, questions));
+            joinRenamed(
+                    HeaderHistory.of(heads).matches().stream()
+                            .filter(match -> !areRuns || match.mayBeOneChannel())
+                            .filter(match -> renames.hasAmounts(match) || renames.canBeDeclared(match))
+                            .toList(),
+                    questions);
         }
         converted.forEach((column, header) -> column.convertTo(header));
         tables.forEach(table -> table.columns()
                 .forEach(column -> headers.computeIfAbsent(keyOf(column), any -> new LinkedHashMap<>())
                         .merge(column.header, 1, Integer::sum)));
+    }
+
+    /** Joins what is evident, and asks about the other matches: once for each advice. */
+    private void joinRenamed(List<Match> matches, Questions questions) {
+        Map<Advice, List<Match>> doubtful = new TreeMap<>();
+        for (Match match : matches) {
+            Optional<Advice> advice = renames.advice(match);
+            if (advice.isEmpty()) {
+                join(match, questions);
+            } else if (!areDecided(keyOf(match.earlier()), keyOf(match.later()))) {
+                doubtful.computeIfAbsent(advice.get(), any -> new ArrayList<>()).add(match);
+            }
+        }
+        doubtful.forEach((advice, some) -> joinIfConfirmed(some, advice, questions));
     }
 
     /**
@@ -237,37 +235,6 @@ final class DraftHeaders {
                         .toList();
     }
 
-    /** Senders may have their own words for the total, and a wrong answer either way falsifies it. Only opposites are clear. */
-    private Advice adviceIfUnlike(Match match) {
-        List<String> both = List.of(match.earlier().header(), match.later().header());
-        boolean areOpposite = Stream.of(List.of(Meaning.INCOME, Meaning.EXPENSE), List.of(Meaning.PLAN, Meaning.ACTUAL))
-                .anyMatch(sides -> sides.stream()
-                        .allMatch(side -> both.stream().anyMatch(header -> Vocabulary.occursIn(side, header))));
-        return !areOpposite && (isTotal(match.earlier()) || isTotal(match.later())) ? Advice.NONE : Advice.APART;
-    }
-
-    /** Whether a header is the first sum of its file, with money before quantities, and prices last. */
-    private boolean isTotal(Spelling header) {
-        List<Field> fields = heads.get(header.files().get(0)).fields();
-        return fields.stream()
-                .filter(Field::isSummed)
-                .min(Comparator.comparing((Field field) ->
-                                SummedHeaders.isNeverSummed(field.header()) && !SummedHeaders.isStock(field.header()))
-                        .thenComparing(field ->
-                                SummedHeaders.isQuantity(field.header()) || DraftTotals.countsEvents(field.header())))
-                .equals(Optional.of(fields.get(header.field())));
-    }
-
-    /** Revenue and cost look alike, too. Numbers are likely renamed only if all files with one header precede those with the other. */
-    private boolean mayBeTwoMeasures(Match match) {
-        List<Integer> earlier = match.earlier().files();
-        Optional<LocalDate> last = heads.get(earlier.get(earlier.size() - 1)).date();
-        Optional<LocalDate> next = heads.get(match.later().files().get(0)).date();
-        return heads.get(earlier.get(0)).fields().get(match.earlier().field()).kind() == CellKind.NUMBER
-                && !match.hasSameMainWords()
-                && (last.isEmpty() || next.isEmpty() || !next.get().isAfter(last.get()));
-    }
-
     /**
      * Headers that differ only in a unit that can be converted are one column. It has the smallest scale, so that amounts stay exact,
      * and otherwise the unit of the newest file. The other header is no alias, so its files ask whether to convert.
@@ -324,24 +291,19 @@ final class DraftHeaders {
     }
 
     private void joinIfConfirmed(List<Match> matches, Advice advice, Questions questions) {
-        List<Message> pairs = matches.stream()
-                .limit(MAX_NAMED)
-                .map(match -> Message.of("draft.renamed.pair")
-                        .with("earlier", Decisions.shown(match.earlier().header()))
-                        .with("later", Decisions.shown(match.later().header())))
-                .toList();
-        Question question = DraftQuestions.renamed(matches.size(), pairs, advice != Advice.JOIN);
-        String answer = questions
-                .choose(advice == Advice.NONE ? question.withoutRecommendation() : question)
-                .orElse(question.likeliest())
-                .value();
+        Question advised = DraftQuestions.renamed(matches.size(), renames.pairs(matches), advice != Advice.JOIN);
+        Question question = advice == Advice.NONE ? advised.withoutRecommendation() : advised;
+        String answer = questions.choose(question).orElse(advised.likeliest()).value();
+        List<Match> joined = new ArrayList<>();
         for (Match match : matches) {
             if (answer.equals(ColumnChoices.EACH_ALONE)) {
                 joinIfConfirmed(List.of(match), advice, questions);
             } else if (answer.equals(DraftQuestions.YES) && canJoin(keyOf(match.earlier()), keyOf(match.later()))) {
                 merge(keyOf(match.earlier()), keyOf(match.later()));
+                joined.add(match);
             }
         }
+        renames.reportUnproven(joined, question, questions);
     }
 
     /** Among several new headers that are as similar, a person chooses. So it is with a guess, which is not recommended. */
@@ -354,9 +316,16 @@ final class DraftHeaders {
         Question question = DraftQuestions.continued(
                 match.earlier().header(),
                 candidates.stream().map(Spelling::header).toList());
-        int chosen = candidates.size() < (isGuess ? 1 : 2)
-                ? 0
-                : Integer.parseInt(questions.settle(isGuess ? question.withoutRecommendation() : question));
+        int chosen = 0;
+        if (candidates.size() >= (isGuess ? 1 : 2)) {
+            int supported = renames.firstSupported(match.earlier(), candidates);
+            question = isGuess ? question.withoutRecommendation() : question.recommending(supported);
+            chosen = Integer.parseInt(questions.settle(question));
+            if (chosen < candidates.size()) {
+                Match taken = new Match(match.earlier(), candidates.get(chosen), match.reason(), List.of());
+                renames.reportUnproven(List.of(taken), question, questions);
+            }
+        }
         if (chosen < candidates.size()) {
             merge(keyOf(match.earlier()), keyOf(candidates.get(chosen)));
         }

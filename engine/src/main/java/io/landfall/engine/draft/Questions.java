@@ -1,6 +1,7 @@
 package io.landfall.engine.draft;
 
 import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import java.util.List;
@@ -17,6 +18,9 @@ public interface Questions {
     default String settle(Question question) {
         return choose(question).orElse(question.likeliest()).value();
     }
+
+    /** Reports that the answer to a question lacks proof, which matters unless a person has given it. */
+    default void unproven(Question question, String file, Message warning) {}
 
     /** The name that somebody wants for a column, in the place of the one that its header gives. */
     default String name(String column) {

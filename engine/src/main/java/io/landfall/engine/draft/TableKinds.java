@@ -1,12 +1,17 @@
 package io.landfall.engine.draft;
 
+import io.landfall.audit.folder.JoinAudit;
+import io.landfall.audit.folder.JoinAudit.Verdict;
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.header.HeaderHistory.Field;
+import io.landfall.engine.layout.header.Likeness;
+import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,9 +20,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -60,12 +67,65 @@ final class TableKinds {
                     && (dates.last().isBefore(other.dates.first())
                             || dates.first().isAfter(other.dates.last()));
             if (!Collections.disjoint(series, other.series)) {
-                return 3 * common >= fewer || (follows && common > 0);
+                return 3 * common >= fewer || (follows && common > 0) || isContinuedBy(other);
             }
             return ((follows && common > 2)
                             ? 2 * common >= fewer
                             : areAlike(common, headers.size(), other.headers.size()))
-                    || (fewer > 1 && fewer - common <= MAX_RENAMED && isRenamed(other, fewer));
+                    || (fewer > 1 && fewer - common <= MAX_RENAMED && isRenamed(other, fewer))
+                    || (2 * common >= fewer && common > 2 && isNumberedLike(other) && sharesAmounts(other));
+        }
+
+        /**
+         * Whether files of the series that have other headers fill its gaps: most of their columns continue, and the audit supports
+         * that for an amount. Since any two tables may have amounts of one size, some texts must recur too.
+         */
+        private boolean isContinuedBy(Layout other) {
+            if (dates.isEmpty() || other.dates.isEmpty() || !Collections.disjoint(months(), other.months())) {
+                return false;
+            }
+            List<Field> own = fields();
+            List<Integer> continued = HeaderHistory.continued(own, other.fields());
+            JoinAudit audit = JudgedJoins.audit(table(), other.table());
+            List<Integer> joined = IntStream.range(0, continued.size())
+                    .filter(field -> continued.get(field) >= 0)
+                    .filter(field -> audit.judge(continued.get(field), field) == Verdict.SUPPORTED)
+                    .boxed()
+                    .toList();
+            return 2 * joined.size() > Math.min(own.size(), continued.size())
+                    && joined.stream()
+                            .anyMatch(field -> own.get(continued.get(field)).isSummed())
+                    && joined.stream()
+                            .anyMatch(field -> own.get(continued.get(field)).kind() == CellKind.TEXT
+                                    && audit.continues(continued.get(field), field));
+        }
+
+        private Set<YearMonth> months() {
+            return dates.stream().map(YearMonth::from).collect(Collectors.toSet());
+        }
+
+        /** Whether paths differ only in numbers that are not known as periods, such as those of a financial year or of an issue. */
+        private boolean isNumberedLike(Layout other) {
+            return !Collections.disjoint(withoutNumbers(), other.withoutNumbers());
+        }
+
+        private Set<String> withoutNumbers() {
+            return series.stream().map(path -> path.replaceAll("\\d+", "0")).collect(Collectors.toSet());
+        }
+
+        /** Whether both have other amounts of a like size under one header. Two views of the same rows have the same amounts. */
+        private boolean sharesAmounts(Layout other) {
+            Map<String, Field> theirs = new HashMap<>();
+            other.fields().forEach(field -> theirs.putIfAbsent(HeaderKey.of(field.header()), field));
+            return fields().stream()
+                    .filter(Field::isSummed)
+                    .anyMatch(field -> Optional.ofNullable(theirs.get(HeaderKey.of(field.header())))
+                            .filter(same -> Likeness.ofValues(field, same) == Likeness.LIKE_VALUES)
+                            .isPresent());
+        }
+
+        private FileSample.Table table() {
+            return files.get(0).tables().get(0);
         }
 
         /** Under related names, renamed columns count as common. "Shop stock" and "Shop prices" are not related. */
@@ -90,7 +150,7 @@ final class TableKinds {
         }
 
         private List<Field> fields() {
-            return DraftHeaders.withSums(files.get(0).tables().get(0), Stated.NOTHING);
+            return DraftHeaders.withSums(table(), Stated.NOTHING);
         }
     }
 

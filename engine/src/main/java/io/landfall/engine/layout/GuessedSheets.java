@@ -1,6 +1,7 @@
 package io.landfall.engine.layout;
 
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.layout.header.HeaderHistory;
 import io.landfall.engine.layout.mark.MarkedHeader;
 import io.landfall.engine.layout.mark.MarkedSheets;
 import io.landfall.engine.layout.mark.MarkedSide;
@@ -23,12 +24,14 @@ public final class GuessedSheets {
     private GuessedSheets() {}
 
     /** The names in a sheet's header, and how many cells are below them. */
-    private record Shape(Sheet sheet, Set<String> names, int width, long cells, boolean hasTypes) {
+    private record Shape(Sheet sheet, List<String> header, Set<String> names, int width, long cells, boolean hasTypes) {
         boolean isLike(Shape other) {
             long common = names.stream().filter(other.names::contains).count();
-            return names.isEmpty()
-                    ? other.names.isEmpty() && width == other.width
-                    : 5 * common >= 4L * Math.max(names.size(), other.names.size());
+            int most = Math.max(names.size(), other.names.size());
+            if (2 * common > most) {
+                common += HeaderHistory.respelled(header, other.header);
+            }
+            return names.isEmpty() ? other.names.isEmpty() && width == other.width : 5 * common >= 4L * most;
         }
     }
 
@@ -51,6 +54,7 @@ public final class GuessedSheets {
             RowShape shape = frame.shape();
             shapes.add(new Shape(
                     sheet,
+                    frame.names(),
                     frame.names().stream()
                             .filter(name -> !name.isEmpty())
                             .map(HeaderKey::of)

@@ -34,7 +34,7 @@ public final class DraftQuestions {
     }
 
     /** Whether headers were renamed. Proposals store answers by their places, so the order is fixed. */
-    public static Question renamed(int count, List<Message> pairs, boolean areLikelyApart) {
+    public static Question renamed(int count, Message pairs, boolean areLikelyApart) {
         Message text = Message.of("draft.renamed").with("count", count).with("pairs", pairs);
         Question question = yesOrNo(Kind.COLUMN, text, Message.of("draft.renamed.yes"), Message.of("draft.renamed.no"));
         return question.withChoices(Stream.concat(
@@ -46,10 +46,10 @@ public final class DraftQuestions {
 
     /** Which of the later headers continues a column. An answer is its index, or their number for none. */
     public static Question continued(String header, List<String> later) {
-        Stream<Message> headers = later.stream().map(name -> Message.text(Decisions.shown(name)));
+        Stream<Message> headers = later.stream().map(name -> Message.text(Decisions.shownAmong(name, later)));
         return oneOf(
                 Kind.COLUMN,
-                Message.of("draft.continued").with("column", Decisions.shown(header)),
+                Message.of("draft.continued").with("column", Decisions.shownAmong(header, later)),
                 Stream.concat(headers, Stream.of(Message.of("draft.continued.none")))
                         .toList());
     }

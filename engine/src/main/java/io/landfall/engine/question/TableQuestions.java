@@ -12,6 +12,9 @@ public final class TableQuestions {
     /** The answer that the first of two lists is read. */
     public static final String FIRST = "first";
 
+    /** So many names are enough to recognise a table. */
+    private static final int MAX_NAMED = 4;
+
     private TableQuestions() {}
 
     /** About a sheet that has only some of the columns. */
@@ -21,7 +24,7 @@ public final class TableQuestions {
                 sheet,
                 Message.of("sheet.some-columns")
                         .with("sheet", Decisions.shown(sheet))
-                        .with("names", Decisions.listed(names)),
+                        .with("names", Decisions.listed(names, MAX_NAMED)),
                 Advice.LEAVE_OUT);
     }
 
@@ -46,7 +49,7 @@ public final class TableQuestions {
     /** About the sheets that repeat rows of another one, with fewer columns. */
     public static Question extracts(List<String> sheets, String other) {
         Message text = Message.of("look.extracts")
-                .with("sheets", Decisions.listed(sheets))
+                .with("sheets", Decisions.listed(sheets, MAX_NAMED))
                 .with("other", Decisions.shown(other));
         return Entry.of(Kind.SHEET, "extracts", Decisions.scope(List.of("extracts", other)), text)
                 .leaveOutOrKeep(Message.of("look.extracts.leave-out"), Message.of("sheet.keep"), Advice.LEAVE_OUT);
@@ -80,7 +83,8 @@ public final class TableQuestions {
 
     /** About a second table that begins in the column with these letters. */
     public static Question beside(String scope, String letters, List<String> names, Advice advice) {
-        Message text = Message.of("sheet.beside").with("column", letters).with("names", Decisions.listed(names));
+        Message text =
+                Message.of("sheet.beside").with("column", letters).with("names", Decisions.listed(names, MAX_NAMED));
         return Entry.of(Kind.SECOND_TABLE, "beside", scope, text)
                 .leaveOutOrKeep(Message.of("sheet.beside.leave-out"), Message.of("sheet.beside.keep"), advice);
     }

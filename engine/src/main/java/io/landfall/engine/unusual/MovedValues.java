@@ -1,5 +1,6 @@
 package io.landfall.engine.unusual;
 
+import io.landfall.audit.folder.JoinAudit;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
@@ -29,12 +30,16 @@ final class MovedValues {
         if (!hasLost(file.of(column), before.of(column))) {
             return Optional.empty();
         }
-        boolean isSummed = contract.overview().sums().contains(column.name());
         Field lost = field(before, column);
-        return contract.columns().stream()
+        List<Column> begun = contract.columns().stream()
                 .filter(other -> earlier.stream().allMatch(peer -> hasLost(peer.of(other), file.of(other))))
+                .toList();
+        boolean isSizeEnough = contract.overview().sums().contains(column.name())
+                && (begun.size() <= JoinAudit.MANY_COLUMNS
+                        || contract.overview().total().equals(Optional.of(column.name())));
+        return begun.stream()
                 .filter(other -> Likeness.ofValues(lost, field(file, other))
-                        == (isSummed ? Likeness.LIKE_VALUES : Likeness.SAME_VALUES))
+                        == (isSizeEnough ? Likeness.LIKE_VALUES : Likeness.SAME_VALUES))
                 .findFirst()
                 .map(other -> new Finding(
                         Message.of("unusual.moved")

@@ -60,7 +60,7 @@ final class PeriodCheck {
         }
         return againstName(known, isExact)
                 .or(() -> new SequenceCheck(file, column, columns, baseline)
-                        .leftBehind(agreesWithName(file))
+                        .leftBehind(agreesWithName(file) || liesInNamedPeriod())
                         .map(this::outOfSequence))
                 .or(() -> length(known));
     }
@@ -102,6 +102,15 @@ final class PeriodCheck {
     boolean holds() {
         return agreesWithName(file)
                 && (daysAfterName(file) == 0 || meetsNamedPeriod(file).orElse(true));
+    }
+
+    /** A file for each year may cover only a season. */
+    private boolean liesInNamedPeriod() {
+        LocalDate first = LocalDate.ofEpochDay(own.firstDay());
+        LocalDate last = LocalDate.ofEpochDay(own.lastDay());
+        return StatedDate.ofName(file.file().name())
+                .filter(named -> named.overlaps(first, first) && named.overlaps(last, last))
+                .isPresent();
     }
 
     private boolean agreesWithName(Profile other) {

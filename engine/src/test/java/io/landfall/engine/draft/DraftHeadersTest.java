@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.Reading;
+import io.landfall.engine.layout.WrittenBook;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +64,108 @@ class DraftHeadersTest {
                 .extracting(Column::source)
                 .containsExactly("Day", "Boat", "Pier", "Amount", "Quay");
         assertThat(asked).hasSize(3);
+    }
+
+    /** A row for each of twelve boats, with two amounts of one size. */
+    private static String[] boats(int rise, boolean areSwapped) {
+        return IntStream.range(0, 12)
+                .mapToObj(boat -> List.of(1_000 + 700 * boat + rise, 9_000 - 700 * boat + rise))
+                .map(both -> "Boat " + (both.get(0) - rise) + "," + both.get(areSwapped ? 1 : 0) + ","
+                        + both.get(areSwapped ? 0 : 1))
+                .toArray(String[]::new);
+    }
+
+    private void addFile(String name, String header, String... rows) {
+        files.add(Reading.file(name, Reading.utf8(header + "\n" + String.join("\n", rows) + "\n")));
+    }
+
+    @Test
+    void recommendsNoJoinWhoseValuesContinueInAnotherColumn() throws IOException {
+        addFile("hires 2025-01.csv", "Boat,Revenue,Cost", boats(1, false));
+        addFile("hires 2025-02.csv", "Boat,Revenue net,Cost net", boats(38, true));
+
+        assertThat(draft().columns()).extracting(Column::source).contains("Revenue", "Revenue net", "Cost", "Cost net");
+        assertThat(asked.get(0).text().english()).contains("(their values do not fit)");
+    }
+
+    @Test
+    void recommendsTheSameJoinsIfTheValuesStay() throws IOException {
+        addFile("hires 2025-01.csv", "Boat,Revenue,Cost", boats(1, false));
+        addFile("hires 2025-02.csv", "Boat,Revenue net,Cost net", boats(38, false));
+
+        assertThat(draft().columns()).extracting(Column::source).doesNotContain("Revenue net", "Cost net");
+        assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void followsHeadersThroughFilesThatAreOnlyNumbered() throws IOException {
+        addFile(
+                "fleet_1.csv",
+                "Port,Boat,Fuel cost,Crew,Repairs paid out,Dues paid out,Wages paid out,Tax paid out",
+                numbered(1));
+        addFile(
+                "fleet_2.csv",
+                "Port,Boat,Fuel cost,Crew,Repairs paid out,Dues paid out,Wages paid out,Tax paid out",
+                numbered(2));
+        addFile("fleet_3.csv", "Port,Boat,Fuel cost,Crew,Repairs,Dues,Wages,Tax", numbered(3));
+        addFile("fleet_4.csv", "Port,Boat,Fuel cost,Crew,Repairs,Dues,Wages,Tax", numbered(4));
+
+        assertThat(FolderTables.read(files).kinds()).hasSize(1);
+        assertThat(draft().columns()).extracting(Column::source).doesNotContain("Repairs", "Dues", "Wages");
+    }
+
+    private static String[] numbered(int file) {
+        return Stream.of(boats(file, false))
+                .map(row -> "East," + row + "," + file + ",2" + file + ",30" + file + ",7")
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void keepsNumberedViewsOfTheSameAmountsApart() throws IOException {
+        addFile("table_1.csv", "Port,Boat,Fuel cost,Crew,Speed,Depth,Length,Beam", numbered(1));
+        addFile("table_2.csv", "Port,Boat,Fuel cost,Crew,Guests,Cabins,Engines,Sails", numbered(1));
+
+        assertThat(FolderTables.read(files).kinds()).hasSize(2);
+    }
+
+    @Test
+    void joinsTheOnlyDatesOfSheetsWhoseHeadersNameTheYearOrHaveATypingError() throws IOException {
+        for (int year = 2023; year <= 2024; year++) {
+            WrittenBook book = new WrittenBook();
+            for (String lake : List.of("Upper", "Lower")) {
+                book.sheet(lake)
+                        .row(
+                                year + " " + lake + " Lake",
+                                "Guests",
+                                "Boats",
+                                "Amount",
+                                lake.equals("Upper") ? "Available berths" : "Availabile berths");
+                for (int day = 1; day < 9; day++) {
+                    book.row(LocalDate.of(year, 6, day), day, 2, year + day * lake.charAt(0), 7);
+                }
+            }
+            files.add(Reading.file(year + ".xlsx", book.as(FileFormat.XLSX)));
+        }
+
+        DatasetContract contract = draft();
+
+        assertThat(contract.columns())
+                .filteredOn(column -> column.type().hasDate())
+                .hasSize(1);
+        assertThat(contract.columns().stream().flatMap(column -> contract.reading().aliasesOf(column).stream()))
+                .contains("Availabile berths", "2024 Lower Lake");
+    }
+
+    @Test
+    void showsWhereLongHeadersDiffer() throws IOException {
+        String start = "Visitors who came to the harbour office in the ";
+        String end = " and were counted at the northern gate";
+        add("Boat,Amount," + start + "morning" + end, "Gull,410,31", "Tern,520,32");
+        add("Boat,Amount," + start + "early morning" + end, "Gull,430,33", "Tern,560,34");
+
+        draft();
+
+        assertThat(asked.get(0).text().english()).contains("… morning and", "… early morning and");
     }
 
     @Test

@@ -161,7 +161,7 @@ class QuestionIdsTest {
 
     @Test
     void aDraftKeepsThePlacesOfItsAnswers() {
-        has(DraftQuestions.renamed(1, List.of(ANY), true), "column@draft yes *no");
+        has(DraftQuestions.renamed(1, ANY, true), "column@draft yes *no");
         has(DraftQuestions.levels(ANY, ANY), "replaces@draft *yes no");
         has(DraftQuestions.series(List.of(ANY, ANY), List.of(ANY, ANY)), "same-rows@draft *0 1");
     }

@@ -18,12 +18,14 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** How a dataset is added up, by {@code landfall.overview} and {@code landfall.series}. Every total comes from here. */
 public final class TotalRules {
@@ -35,6 +37,8 @@ public final class TotalRules {
 
     /** By column. Finding the column of units searches all titles, which is too slow to repeat for each file. */
     private final Map<String, Measure> measures = new ConcurrentHashMap<>();
+
+    private volatile @Nullable UnitColumns unitColumns;
 
     private TotalRules(DatasetContract contract) {
         this.contract = contract;
@@ -217,12 +221,18 @@ public final class TotalRules {
         return measures.computeIfAbsent(column, this::findMeasure);
     }
 
+    private UnitColumns unitColumns() {
+        UnitColumns found = Objects.requireNonNullElseGet(unitColumns, () -> new UnitColumns(contract));
+        unitColumns = found;
+        return found;
+    }
+
     private Measure findMeasure(String column) {
         Summaries declared = contract.overview().summaries();
         List<String> per = form().map(FixedForm::by)
                 .or(() -> Optional.ofNullable(declared.per().get(column)))
-                .orElseGet(() -> UnitColumns.of(contract, column).map(Column::name).stream()
-                        .toList());
+                .orElseGet(() ->
+                        unitColumns().find(column).map(Column::name).stream().toList());
         return new Measure(
                 column,
                 summary(column, declared),

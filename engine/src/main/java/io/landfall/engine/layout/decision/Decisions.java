@@ -17,6 +17,7 @@ import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -346,12 +347,30 @@ public final class Decisions {
         return UntrustedText.line(text, MAX_SHOWN);
     }
 
+    /** One of several external texts. A long one keeps the part in which it differs from the most similar. */
+    public static String shownAmong(String text, List<String> all) {
+        int common = all.stream()
+                .mapToInt(other -> Arrays.mismatch(text.toCharArray(), other.toCharArray()))
+                .max()
+                .orElse(0);
+        int head = text.lastIndexOf(' ', MAX_SHOWN / 4);
+        int word = text.lastIndexOf(' ', common - 1);
+        return text.length() <= MAX_SHOWN || word < MAX_SHOWN / 2
+                ? shown(text)
+                : shown(text.substring(0, head + 1) + "…" + text.substring(word));
+    }
+
     /** External texts for a message. */
     public static Message listed(List<String> texts) {
+        return listed(texts, MAX_LISTED);
+    }
+
+    /** The first of them, and how many others there are. */
+    public static Message listed(List<String> texts, int most) {
         return Phrases.some(
                 texts.stream()
-                        .limit(MAX_LISTED)
-                        .map(text -> "'" + shown(text) + "'")
+                        .limit(most)
+                        .map(text -> "'" + shownAmong(text, texts) + "'")
                         .toList(),
                 texts.size());
     }

@@ -209,9 +209,8 @@ final class ChangedColumns {
                 .value(word);
         Message pairs = Phrases.first(
                 columnOfField.entrySet().stream()
-                        .map(match -> Message.of("question.columns.pair")
-                                .with("field", Decisions.shown(header(match.getKey())))
-                                .with("column", Decisions.shown(match.getValue().source())))
+                        .map(match ->
+                                pair(header(match.getKey()), match.getValue().source()))
                         .toList(),
                 MAX_NAMED);
         return new Choice(
@@ -223,12 +222,21 @@ final class ChangedColumns {
                                 : Message.of("question.columns.some-renamed").with("pairs", pairs));
     }
 
+    private static Message pair(String field, String column) {
+        return Message.of("question.columns.pair")
+                .with("field", Decisions.shownAmong(field, List.of(column)))
+                .with("column", Decisions.shownAmong(column, List.of(field)));
+    }
+
     private String header(int field) {
         return fields.get(field).header();
     }
 
     private static Message quoted(List<String> names) {
         return Phrases.first(
-                names.stream().map(name -> "'" + Decisions.shown(name) + "'").toList(), MAX_NAMED);
+                names.stream()
+                        .map(name -> "'" + Decisions.shownAmong(name, names) + "'")
+                        .toList(),
+                MAX_NAMED);
     }
 }

@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.header;
 
+import io.landfall.audit.folder.ColumnValues;
 import io.landfall.contract.dataset.Column;
 import io.landfall.engine.layout.row.CellKind;
 import io.landfall.engine.layout.row.HeaderKey;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,6 +33,8 @@ public final class HeaderHistory {
 
     /** Each pair of headers that come or go is compared, so no rename is proposed among more than this. */
     private static final int MAX_CHANGING = 1_000;
+
+    private static final Pattern YEAR = Pattern.compile("(?<!\\d)(?:19|20)\\d\\d(?!\\d)");
 
     private final List<File> files;
     private final List<Track> tracks = new ArrayList<>();
@@ -59,12 +63,16 @@ public final class HeaderHistory {
 
         /** With the kind of most of its values. */
         public Field(String header, List<String> values) {
-            this(header, SimilarValues.kindOf(values), values);
+            this(header, CellKind.valueOf(ColumnValues.kindOf(values).name()), values);
         }
 
         /** The same, as one that is added up or not. */
         public Field summed(boolean isAddedUp) {
             return new Field(header, kind, values, isAddedUp);
+        }
+
+        ColumnValues compared() {
+            return new ColumnValues(ColumnValues.Kind.valueOf(kind.name()), values);
         }
 
         /** A column with its values in a stored file, by the names of columns. */
@@ -155,12 +163,12 @@ public final class HeaderHistory {
             return new Spelling(header, List.copyOf(files), field);
         }
 
-        SimilarValues values(boolean atItsEnd) {
+        ColumnValues values(boolean atItsEnd) {
             List<String> values = IntStream.range(0, Math.min(NEIGHBOURS, fields.size()))
                     .mapToObj(n -> fields.get(atItsEnd ? fields.size() - 1 - n : n))
                     .flatMap(each -> each.values().stream())
                     .toList();
-            return new SimilarValues(new Field(header, kind, values));
+            return new Field(header, kind, values).compared();
         }
 
         boolean isSummed() {
@@ -247,6 +255,17 @@ public final class HeaderHistory {
         return both.get(1).stream().map(track -> columns.indexOf(track.group)).toList();
     }
 
+    /** How many of some headers are among others in another spelling, such as with a typing error. */
+    public static long respelled(List<String> some, List<String> others) {
+        return of(withoutValues(some), withoutValues(others)).matches.stream()
+                .filter(match -> match.reason() == Reason.EVIDENT)
+                .count();
+    }
+
+    private static List<Field> withoutValues(List<String> headers) {
+        return headers.stream().map(header -> new Field(header, List.of())).toList();
+    }
+
     /** The fields of a header, with their values in the first rows below it. */
     public static List<Field> fields(List<String> header, List<Row> below) {
         List<Row> rows = below.stream()
@@ -296,22 +315,23 @@ public final class HeaderHistory {
         }
         List<SimilarHeader> names =
                 changing.stream().map(track -> new SimilarHeader(track.header)).toList();
-        List<SimilarValues> ends =
+        List<ColumnValues> ends =
                 changing.stream().map(track -> track.values(true)).toList();
-        List<SimilarValues> starts =
+        List<ColumnValues> starts =
                 changing.stream().map(track -> track.values(false)).toList();
         List<Pair> pairs = new ArrayList<>();
         for (int later = 1; later < changing.size(); later++) {
             for (int earlier = 0; earlier < later; earlier++) {
                 if (changing.get(earlier).meets(changing.get(later))
-                        || names.get(earlier).contradicts(names.get(later))) {
+                        || (names.get(earlier).contradicts(names.get(later))
+                                && !areOnlyDates(changing.get(earlier), changing.get(later)))) {
                     continue;
                 }
                 Pair pair = new Pair(
                         changing.get(earlier),
                         changing.get(later),
                         names.get(earlier).likeness(names.get(later)),
-                        ends.get(earlier).likeness(starts.get(later)));
+                        Likeness.of(ends.get(earlier).compare(starts.get(later))));
                 boolean mayBeGuessed = pair.maySplitSum()
                         && names.get(earlier).isRate() == names.get(later).isRate();
                 if (pair.evidence() + Likeness.IN_PLACE.weight >= Likeness.LIKELY || mayBeGuessed) {
@@ -328,6 +348,18 @@ public final class HeaderHistory {
                 .thenComparing(pair -> !isInPlace(pair))
                 .thenComparingInt(Pair::distance));
         return pairs;
+    }
+
+    /** The header above the only dates of a table often names their period, such as "Launches 2024". */
+    private boolean areOnlyDates(Track one, Track other) {
+        return one.field == other.field
+                && Stream.of(one, other)
+                        .allMatch(track -> track.kind == CellKind.TIME
+                                && YEAR.matcher(track.header).find()
+                                && tracksOfFile.get(track.files.get(0)).stream()
+                                                .filter(each -> each.kind == CellKind.TIME)
+                                                .count()
+                                        == 1);
     }
 
     private int score(Pair pair) {

@@ -1,5 +1,6 @@
 package io.landfall.engine.layout.header;
 
+import io.landfall.audit.folder.ColumnValues;
 import io.landfall.engine.layout.header.HeaderHistory.Field;
 
 /**
@@ -15,14 +16,10 @@ public enum Likeness {
     ABBREVIATED(6),
     MORE_WORDS(5),
 
-    // The values in neighbouring files.
-    /** Half of the distinctive values of one are among those of the other, and more than one. */
+    // The values in neighbouring files; see ColumnValues.Sign.
     SAME_VALUES(11),
-    /** Several amounts recur with all their digits, as in exports that overlap. The size of a few amounts says less. */
     RECURRING_AMOUNTS(4),
-    /** Times, numbers of the same size, or one and the same text. */
     LIKE_VALUES(3),
-    /** Of one only the kind is known, and the other has distinctive values of that kind. */
     PLAUSIBLE(3),
     SAME_KIND(1),
     OTHER_SIZE(-2),
@@ -43,7 +40,20 @@ public enum Likeness {
 
     /** The sign of the values of two fields. */
     public static Likeness ofValues(Field one, Field other) {
-        return new SimilarValues(one).likeness(new SimilarValues(other));
+        return of(one.compared().compare(other.compared()));
+    }
+
+    static Likeness of(ColumnValues.Sign sign) {
+        return switch (sign) {
+            case NONE -> NONE;
+            case SAME_VALUES -> SAME_VALUES;
+            case RECURRING_AMOUNTS -> RECURRING_AMOUNTS;
+            case LIKE_VALUES -> LIKE_VALUES;
+            case PLAUSIBLE -> PLAUSIBLE;
+            case SAME_KIND -> SAME_KIND;
+            case OTHER_SIZE -> OTHER_SIZE;
+            case OTHER_KIND -> OTHER_KIND;
+        };
     }
 
     /** The sign of their words. */
