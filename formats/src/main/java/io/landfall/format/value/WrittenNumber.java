@@ -18,6 +18,8 @@ public record WrittenNumber(String withPoint, String withComma, String symbol, N
     private static final int MAX_LENGTH = 64;
     private static final String MINUS_SIGNS = "-−–";
     private static final Pattern NO_CENTS = Pattern.compile("^[.,][-–—]{1,2}");
+    private static final Pattern LETTERS = Pattern.compile("\\p{L}{2,4}\\.?");
+    private static final Pattern AMOUNT = Pattern.compile(".*[.,']\\d{2,3}");
     private static final Pattern EXPONENT = Pattern.compile("[eE][-+−]?\\d{1,3}");
 
     /** Without an affix. */
@@ -69,10 +71,11 @@ public record WrittenNumber(String withPoint, String withComma, String symbol, N
                 ? Optional.of(bare)
                 : bare.between(
                         text.substring(0, from),
+                        digits,
                         NO_CENTS.matcher(text.substring(to)).replaceFirst(""));
     }
 
-    private Optional<WrittenNumber> between(String before, String behind) {
+    private Optional<WrittenNumber> between(String before, String digits, String behind) {
         String around = before + behind;
         int signs = 0;
         boolean negative = false;
@@ -97,7 +100,8 @@ public record WrittenNumber(String withPoint, String withComma, String symbol, N
                 && Character.isLetter(before.charAt(0))
                 && !before.contains(" ")
                 && !before.contains("$")
-                && !before.contains("\u00A0");
+                && !before.contains("\u00A0")
+                && !isAmountAfterLetters(before, digits);
         if (signs > 1
                 || isCode
                 || !(sign.isEmpty()
@@ -106,6 +110,13 @@ public record WrittenNumber(String withPoint, String withComma, String symbol, N
             return Optional.empty();
         }
         return Optional.of(new WrittenNumber(signed(withPoint, negative), signed(withComma, negative), sign));
+    }
+
+    /** Codes are in capitals and have plain digits, unlike {@code Rp500} and {@code USD1,200.50}. */
+    private static boolean isAmountAfterLetters(String before, String digits) {
+        return LETTERS.matcher(before).matches()
+                && (before.matches("\\p{Lu}.*\\p{Ll}.*")
+                        || AMOUNT.matcher(digits).matches());
     }
 
     WrittenNumber with(NumberAffix found) {
