@@ -4,6 +4,7 @@ import io.landfall.format.record.Row;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +22,9 @@ public record WrittenNumber(String withPoint, String withComma, String symbol, N
     private static final Pattern LETTERS = Pattern.compile("\\p{L}{2,4}\\.?");
     private static final Pattern AMOUNT = Pattern.compile(".*[.,']\\d{2,3}");
     private static final Pattern EXPONENT = Pattern.compile("[eE][-+−]?\\d{1,3}");
+
+    /** Their smallest coins are hundreds, so {@code Rp15.000} has no fraction. */
+    private static final Set<String> CURRENCIES_IN_THOUSANDS = Set.of("IDR", "VND");
 
     /** Without an affix. */
     public WrittenNumber(String withPoint, String withComma, String symbol) {
@@ -109,7 +113,19 @@ public record WrittenNumber(String withPoint, String withComma, String symbol, N
                         || !Vocabulary.currency(sign).isEmpty())) {
             return Optional.empty();
         }
-        return Optional.of(new WrittenNumber(signed(withPoint, negative), signed(withComma, negative), sign));
+        WrittenNumber number = new WrittenNumber(signed(withPoint, negative), signed(withComma, negative), sign);
+        return Optional.of(number.isAmbiguous() && isInThousands(sign) ? number.whole() : number);
+    }
+
+    private static boolean isInThousands(String symbol) {
+        return CURRENCIES_IN_THOUSANDS.contains(Vocabulary.currency(symbol));
+    }
+
+    /** Of two values, the one in which the separator parts thousands. */
+    private WrittenNumber whole() {
+        return withPoint.contains(".")
+                ? new WrittenNumber("", withComma, symbol)
+                : new WrittenNumber(withPoint, "", symbol);
     }
 
     /** Codes are in capitals and have plain digits, unlike {@code Rp500} and {@code USD1,200.50}. */
