@@ -70,9 +70,41 @@ public final class YearToDateItems {
                 Collectors.groupingBy(Item::time, TreeMap::new, Collectors.toList())));
     }
 
-    /** The items that the first list lacks, each with its last value. The latest list comes first. */
+    /**
+     * The items that the first list lacks, each with its last value. The latest list comes first. An item whose name has changed is
+     * still known by its code.
+     */
     private static List<Item> gone(List<List<Item>> lists) {
-        List<Integer> identity = identity(lists.get(0), lists.get(1));
+        Stream<List<Integer>> codes = IntStream.range(
+                        0, lists.get(0).get(0).labels.size())
+                .filter(label -> IntStream.range(1, lists.size())
+                        .allMatch(age -> isCode(label, lists.get(age - 1), lists.get(age))))
+                .mapToObj(List::of);
+        return Stream.concat(Stream.of(identity(lists.get(0), lists.get(1))), codes)
+                .map(identity -> gone(lists, identity))
+                .min(Comparator.comparingInt(List::size))
+                .orElseThrow();
+    }
+
+    /** Whether a label differs in all rows, and stays with its item. Where it passes to a newcomer, its value falls. */
+    private static boolean isCode(int label, List<Item> later, List<Item> earlier) {
+        Map<String, BigDecimal> before = new HashMap<>();
+        earlier.forEach(item -> before.put(item.labels.get(label), item.value.abs()));
+        return before.size() == earlier.size()
+                && before.size() > 1
+                && !areRowNumbers(before.keySet())
+                && later.stream()
+                        .allMatch(item ->
+                                item.value.abs().compareTo(before.getOrDefault(item.labels.get(label), BigDecimal.ZERO))
+                                        >= 0);
+    }
+
+    private static boolean areRowNumbers(Set<String> values) {
+        return values.stream().anyMatch(value -> value.matches("0*1[.)]?"))
+                && values.stream().allMatch(value -> value.matches("\\d+[.)]?"));
+    }
+
+    private static List<Item> gone(List<List<Item>> lists, List<Integer> identity) {
         Map<List<String>, Integer> known = new HashMap<>();
         List<Item> gone = new ArrayList<>();
         for (int age = 0; age < lists.size(); age++) {

@@ -51,6 +51,28 @@ class YearToDateItemsTest {
     }
 
     @Test
+    void anItemWithANewNameIsKnownByItsCode() {
+        List<Item> january = month("2026-01", "Adams,E7,100", "Baker,E9,15");
+        List<Item> february = month("2026-02", "Adams,E7,200", "Baker-Lee,E9,30");
+        List<Item> march = month("2026-03", "Adams,E7,300", "Baker-Lee,E9,45");
+
+        assertThat(check(february, List.of(january)).state()).isEqualTo(State.HOLDS);
+        assertThat(check(march, List.of(january, february)).state()).isEqualTo(State.HOLDS);
+    }
+
+    @Test
+    void aCodeOrARowNumberThatPassesToANewcomerDoesNotHideALeaver() {
+        Check desk = check(
+                month("2026-02", "D1,Adams,200", "D2,Davis,9"),
+                List.of(month("2026-01", "D1,Adams,100", "D2,Baker,15")));
+        Check row = check(
+                month("2026-02", "1,Adams,200", "2,Davis,90"), List.of(month("2026-01", "1,Adams,100", "2,Baker,15")));
+
+        assertThat(List.of(desk, row))
+                .allSatisfy(check -> assertThat(check.detail().english()).contains("is 15 too low", "Baker"));
+    }
+
+    @Test
     void anItemKeepsItsIdentityWithAnotherDepartmentMonthAndPayslip() {
         Check check = check(
                 month(
