@@ -117,6 +117,22 @@ class OfficeFoldersTest {
     }
 
     @Test
+    void theSameRentsInEachMonthAreNoCopy() throws IOException {
+        for (String month : List.of("January", "February", "March")) {
+            write(
+                    "rents " + month,
+                    "Tenant,Description,Amount",
+                    10,
+                    row -> "Tenant " + (char) ('A' + row) + ",Rent for " + month + "," + (700 + 35 * row) + ".50");
+        }
+
+        JsonNode json = combine();
+
+        assertThat(json.get("rows").asInt()).isEqualTo(30);
+        assertThat(json.get("warnings")).isEmpty();
+    }
+
+    @Test
     void theRunningNumbersOfAHeaderAndATotalAreNoFigures() throws IOException {
         List<String> lines = List.of(
                 "1,,pcs,EUR",

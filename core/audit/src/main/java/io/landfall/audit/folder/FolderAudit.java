@@ -262,12 +262,23 @@ public final class FolderAudit {
     /** Whether nearly all rows of the shorter file recur, and have figures of their own. Hours and fixed prices recur anyway. */
     private static boolean isCopy(FolderFile file, FolderFile other, BitSet rows) {
         if (rows.cardinality()
-                < WHOLE * Math.min(file.rows().size(), other.rows().size())) {
+                        < WHOLE * Math.min(file.rows().size(), other.rows().size())
+                || isOtherPeriod(file, other, rows)) {
             return false;
         }
         long[] figures = hashes(file, file.rows().figures(), List.of());
         int distinct = distinct(rows.stream().mapToLong(row -> figures[row]).toArray());
         return distinct >= MIN_FIGURES_OF_COPY && 2 * distinct > rows.cardinality();
+    }
+
+    /** Rents and salaries without dates are the same each month, but for a text that all rows of a file have, such as "Rent for May". */
+    private static boolean isOtherPeriod(FolderFile file, FolderFile other, BitSet rows) {
+        return rows.stream().allMatch(row -> file.rows().days()[row] == FolderRows.NO_DAY)
+                && IntStream.range(0, file.rows().labels().size()).anyMatch(column -> {
+                    long[] own = file.rows().labels().get(column);
+                    long[] theirs = other.rows().labels().get(column);
+                    return distinct(own) == 1 && distinct(theirs) == 1 && own[0] != theirs[0];
+                });
     }
 
     private static boolean areKept(FolderFile file, FolderFile other) {
