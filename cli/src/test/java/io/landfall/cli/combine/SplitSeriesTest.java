@@ -99,6 +99,28 @@ class SplitSeriesTest {
     }
 
     @Test
+    void aPersonDecidesAboutAMonthInWhichOnlyTheAmountHasAnotherWord() throws IOException {
+        file("export 2026-03.csv", payments("Day,Customer,Sales", "03", "Shop", ""));
+        file("export 2026-04.csv", payments("Day,Customer,Refund amount", "04", "Shop", ""));
+        file("export 2026-05.csv", payments("Day,Customer,Sales", "05", "Shop", ""));
+
+        // March and May: twice 110 + 120 + … + 190, and nine times 3 and 5 cents.
+        assertThat(combine(3).get("columns").findValues("total"))
+                .extracting(JsonNode::asDouble)
+                .contains(2700.72);
+    }
+
+    @Test
+    void aTaxInSomeNumberedFilesIsNoNewNameOfTheSales() throws IOException {
+        for (int store = 1; store <= 4; store++) {
+            String header = "Day,Customer," + (store < 3 ? "Sales amount" : "Sales tax amount");
+            file("store_" + store + ".csv", payments(header, "0" + store, "Shop", ""));
+        }
+
+        assertThat(combine(3).get("columns").findValuesAsText("total")).contains("2700.27");
+    }
+
+    @Test
     void warnsOnceOfAmountsThatAreJoinedWithoutProof() throws IOException {
         file("cards 2026-03.csv", payments("Day,Payee,Amount", "03", "Shop", ""));
         for (String month : List.of("04", "05")) {

@@ -13,6 +13,7 @@ import io.landfall.engine.layout.header.HeaderHistory.Match;
 import io.landfall.engine.layout.header.HeaderHistory.Reason;
 import io.landfall.engine.layout.header.HeaderHistory.Spelling;
 import io.landfall.engine.layout.row.CellKind;
+import io.landfall.engine.layout.row.HeaderKey;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import java.time.LocalDate;
@@ -159,8 +160,30 @@ final class RenameAdvice {
                                 .distinct()
                                 .count()
                         == 1
-                && !areOpposite(match)
+                && !nameOtherMeasures(match)
+                && (match.reason() == Reason.NAME || changeWithOthers(match))
                 && isOnlySupported(match);
+    }
+
+    private static boolean nameOtherMeasures(Match match) {
+        return areOpposite(match)
+                || AmountHeaders.isSideAmount(match.earlier().header())
+                        != AmountHeaders.isSideAmount(match.later().header());
+    }
+
+    /** Another program has its own words for several columns. If only the amount has another, it may be another measure. */
+    private boolean changeWithOthers(Match match) {
+        Set<String> earlier = keys(match.earlier());
+        return keys(match.later()).stream()
+                        .filter(key -> !earlier.contains(key))
+                        .count()
+                > 1;
+    }
+
+    private Set<String> keys(Spelling header) {
+        return heads.get(header.files().get(0)).fields().stream()
+                .map(field -> HeaderKey.of(field.header()))
+                .collect(Collectors.toSet());
     }
 
     private Set<Optional<YearMonth>> months(Spelling header) {
@@ -174,7 +197,7 @@ final class RenameAdvice {
         List<String> earlier = names(match.earlier());
         List<String> later = names(match.later());
         return match.reason() == Reason.NAME
-                && !areOpposite(match)
+                && !nameOtherMeasures(match)
                 && Math.min(earlier.size(), later.size()) > 1
                 && Collections.max(earlier).compareTo(Collections.min(later)) < 0
                 && Stream.concat(earlier.stream(), later.stream())

@@ -73,7 +73,11 @@ final class TableKinds {
                             ? 2 * common >= fewer
                             : areAlike(common, headers.size(), other.headers.size()))
                     || (fewer > 1 && fewer - common <= MAX_RENAMED && isRenamed(other, fewer))
-                    || (2 * common >= fewer && common > 2 && isNumberedLike(other) && sharesAmounts(other));
+                    || (2 * common >= fewer
+                            && common > 2
+                            && isNumberedLike(other)
+                            && sharesAmounts(other)
+                            && sharesTexts(other));
         }
 
         /**
@@ -122,6 +126,19 @@ final class TableKinds {
                     .anyMatch(field -> Optional.ofNullable(theirs.get(HeaderKey.of(field.header())))
                             .filter(same -> Likeness.ofValues(field, same) == Likeness.LIKE_VALUES)
                             .isPresent());
+        }
+
+        /** Whether texts recur under one header. Sales and purchases may have amounts of one size too. */
+        private boolean sharesTexts(Layout other) {
+            List<Field> own = fields();
+            List<String> theirs = other.fields().stream()
+                    .map(field -> HeaderKey.of(field.header()))
+                    .toList();
+            JoinAudit audit = JudgedJoins.audit(table(), other.table());
+            return IntStream.range(0, own.size()).anyMatch(field -> {
+                int same = theirs.indexOf(HeaderKey.of(own.get(field).header()));
+                return same >= 0 && own.get(field).kind() == CellKind.TEXT && audit.continues(field, same);
+            });
         }
 
         private FileSample.Table table() {

@@ -121,6 +121,24 @@ class DraftHeadersTest {
     }
 
     @Test
+    void keepsNumberedExportsOfSalesAndPurchasesApart() throws IOException {
+        addFile(
+                "export_1.csv",
+                "Date,Invoice,Customer,Description,Amount,Region",
+                "2026-03-02,S-14,Ames,Hull repair,410.25,East",
+                "2026-03-09,S-15,Birch,Mooring,385.50,West",
+                "2026-03-16,S-16,Cole,Winter storage,620.75,East");
+        addFile(
+                "export_2.csv",
+                "Date,Bill,Supplier,Description,Amount,Account",
+                "2026-03-03,K771,Paintco,Varnish,395.10,Materials",
+                "2026-03-11,P208,Gridline,Power,505.90,Utilities",
+                "2026-03-19,W35,Timber Ltd,Planks,440.35,Materials");
+
+        assertThat(FolderTables.read(files).kinds()).hasSize(2);
+    }
+
+    @Test
     void keepsNumberedViewsOfTheSameAmountsApart() throws IOException {
         addFile("table_1.csv", "Port,Boat,Fuel cost,Crew,Speed,Depth,Length,Beam", numbered(1));
         addFile("table_2.csv", "Port,Boat,Fuel cost,Crew,Guests,Cabins,Engines,Sails", numbered(1));
