@@ -197,12 +197,20 @@ final class Interview implements Questions {
 
     @Override
     public Optional<Choice> choose(Question question) {
+        Subject subject = new Subject(question, List.of());
+        // Each variant of a header raises the question about filling, which names only the columns to fill.
+        Optional<Choice> known = answerOfDraft(question)
+                .filter(any -> question.text().code().equals("printed.once")
+                        && subject.answerIn(memory).isEmpty());
+        if (known.isPresent()) {
+            return known;
+        }
         String text = question.text().english();
         List<String> lines = new ArrayList<>(List.of(terminal.busy(Terminal.plain(text))));
         for (Choice choice : question.choices()) {
             lines.add("  " + lines.size() + ") " + Terminal.plain(choice.label().english()));
         }
-        Optional<Choice> chosen = decide(lines, new Subject(question, List.of()));
+        Optional<Choice> chosen = decide(lines, subject);
         chosen.ifPresent(choice -> ofDraft.put(text, choice.value()));
         // Any other that is left open stays in the contract, and the files that it matters for ask it again.
         if (chosen.isPresent() || DraftQuestions.isOnlyOfDrafts(question)) {
@@ -248,10 +256,7 @@ final class Interview implements Questions {
     /** Returns the value of the answer that was carried out. {@code alike} are left out if its files are. */
     private Optional<String> put(DirectJob job, OpenQuestion open, List<OpenQuestion> alike)
             throws IOException, InterruptedException {
-        Optional<Choice> known = open.question().choices().stream()
-                .filter(choice ->
-                        choice.value().equals(ofDraft.get(open.question().text().english())))
-                .findFirst();
+        Optional<Choice> known = answerOfDraft(open.question());
         Map<String, String> hashes = hashes(job, open);
         Subject subject = new Subject(open.question(), List.copyOf(hashes.values()));
         Optional<KeptAnswer> kept = subject.answerIn(memory);
@@ -288,6 +293,22 @@ final class Interview implements Questions {
             return refusal.isEmpty() ? Optional.of(choice.value()) : Optional.empty();
         }
         return Optional.empty();
+    }
+
+    /** A workbook with several tables names the sheet before its question, which the draft has asked for all sheets. */
+    private Optional<Choice> answerOfDraft(Question question) {
+        Message text = question.text();
+        String answer = ofDraft.get(text.english());
+        if (answer == null
+                && question.canLast()
+                && text.code().equals("sheet.on")
+                && text.values().get("text") instanceof Message ofAnySheet) {
+            answer = ofDraft.get(ofAnySheet.english());
+        }
+        return Optional.ofNullable(answer)
+                .flatMap(value -> question.choices().stream()
+                        .filter(choice -> choice.value().equals(value))
+                        .findFirst());
     }
 
     /** The hashes of the files that ask, by their names, and of the files that they are compared with. */
