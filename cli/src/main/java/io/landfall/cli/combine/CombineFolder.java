@@ -193,13 +193,11 @@ final class CombineFolder {
             throw Refusal.wrongInput(Terminal.plain(folder + " has no tables to combine"));
         }
         interview.unseen().forEach((name, why) -> {
-            if (!remarks.leftOut.containsKey(name)) {
-                remarks.warnings.putIfAbsent(name, why);
+            if (!remarks.leftOut.containsKey(name) && !remarks.warnings.has(name)) {
+                remarks.warnings.add(name, why);
             }
         });
-        interview
-                .unproven()
-                .forEach((name, why) -> remarks.warnings.merge(name, why, (own, more) -> own + "; " + more));
+        interview.unproven().forEach(remarks.warnings::add);
         List<Path> saved = new ArrayList<>();
         contractFile.ifPresent(first -> tables.forEach(table -> saved.add(
                 saved.isEmpty() ? first : first.resolveSibling(table.contract().dataset() + ContractReader.SUFFIX))));

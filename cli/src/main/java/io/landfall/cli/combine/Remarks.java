@@ -41,7 +41,7 @@ final class Remarks {
     final Map<String, String> waiting = new TreeMap<>();
 
     /** They count, and are amber. */
-    final Map<String, String> warnings = new TreeMap<>();
+    final Warnings warnings = new Warnings();
 
     /** What recommended answers left out of those that count. */
     final UnprovenAnswers unproven = new UnprovenAnswers();
@@ -95,13 +95,12 @@ final class Remarks {
                 .filter(any -> checks.containsKey(name))
                 .ifPresent(statement -> statement
                         .item(Statement.Kind.ANSWERED)
-                        .ifPresent(lines -> warnings.merge(
+                        .ifPresent(lines -> warnings.add(
                                 name,
                                 "your answer for earlier files left out "
                                         + new ShownStatement(statement)
                                                 .figures(lines)
-                                                .english(),
-                                (own, more) -> own + "; " + more)));
+                                                .english())));
     }
 
     /** Whether anything is amber, or left out without proof. */
@@ -122,7 +121,7 @@ final class Remarks {
             String text = notice.text().english();
             notice.change()
                     .ifPresentOrElse(
-                            change -> warnings.put(
+                            change -> warnings.add(
                                     name,
                                     text + " For that, add defaultTimezone: \"" + change.text()
                                             + "\" to its logicalTypeOptions; \""
@@ -164,7 +163,7 @@ final class Remarks {
                 && !(state.counts(version) && state.ended(version.id()).isEmpty())) {
             leftOut.putIfAbsent(name, audit.whyEnded(version));
         }
-        audit.faults(version).forEach(fault -> warnings.merge(name, fault.english(), (own, more) -> own + "; " + more));
+        audit.faults(version).forEach(fault -> warnings.add(name, fault));
         checks.computeIfPresent(
                 name,
                 (any, known) -> new CheckList(Stream.concat(known.checks().stream(), audit.checks(version).stream())
@@ -187,10 +186,10 @@ final class Remarks {
             leftOut.put(name, "left out by an answer");
         } else if (state.counts(version)) {
             if (status == FileStatus.AMBER || !checked.failures().isEmpty()) {
-                warnings.put(name, Message.all(doubts).english());
+                (doubts.isEmpty() ? List.of(Message.NONE) : doubts).forEach(doubt -> warnings.add(name, doubt));
             }
             if (drafted.containsKey(name)) {
-                warnings.merge(name, drafted.get(name), (own, draft) -> own + "; " + draft);
+                warnings.add(name, drafted.get(name));
             }
             checks.put(name, checked);
             notes.put(

@@ -10,9 +10,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.engine.history.rows.Figure;
 import io.landfall.engine.storage.JoinedColumn;
 import java.math.BigDecimal;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The result for programs. Totals are texts, so that no reader rounds them. */
 final class ResultJson {
@@ -36,12 +34,7 @@ final class ResultJson {
         Remarks remarks = result.remarks();
         ArrayNode warnings = json.putArray("warnings");
         remarks.unproven.warnings().forEach(warnings::add);
-        remarks.warnings.entrySet().stream()
-                .collect(Collectors.groupingBy(
-                        Map.Entry::getValue,
-                        LinkedHashMap::new,
-                        Collectors.mapping(Map.Entry::getKey, Collectors.joining(", "))))
-                .forEach((text, files) -> warnings.add(files + ": " + text));
+        remarks.warnings.inFull().forEach(warnings::add);
         put(json.putArray("refused"), remarks.refused);
         put(json.putArray("waiting"), remarks.waiting);
         put(json.putArray("leftOut"), remarks.leftOut);

@@ -68,7 +68,7 @@ final class Review {
 
     /** A person should see them while the result can still be changed. */
     private void showWarnings(Remarks remarks) {
-        List<String> warnings = Summary.byText(remarks.warnings);
+        List<String> warnings = remarks.warnings.inShort();
         warnings.stream()
                 .limit(Summary.MAX_NAMES)
                 .forEach(warning -> terminal.complain(terminal.busy("Worth a look: ") + Terminal.plain(warning)));

@@ -38,7 +38,7 @@ final class SplitSeries {
                 }
             }
         }
-        warnings.forEach((name, text) -> remarks.warnings.merge(name, text, (own, split) -> split + "; " + own));
+        warnings.forEach(remarks.warnings::addFirst);
     }
 
     /** Two kinds of tables cover the same months. The parts of one table share at most the month in which its headers changed. */

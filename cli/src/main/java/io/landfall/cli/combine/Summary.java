@@ -65,7 +65,7 @@ final class Summary {
         section("Notes", grouped(remarks.notes), MAX_REMARKS);
         section("Checks", checked(remarks.checks), Integer.MAX_VALUE);
         section("Not counted", byText(remarks.leftOut), MAX_REMARKS);
-        section(terminal.busy("Counted, but worth a look"), byText(remarks.warnings), MAX_REMARKS);
+        section(terminal.busy("Counted, but worth a look"), remarks.warnings.inShort(), MAX_REMARKS);
         section(
                 terminal.bad("Open questions"),
                 result.decisions().stream()
@@ -172,7 +172,7 @@ final class Summary {
         }
     }
 
-    static List<String> byText(Map<String, String> byFile) {
+    private static List<String> byText(Map<String, String> byFile) {
         Map<String, List<String>> texts = new TreeMap<>();
         byFile.forEach((file, text) -> texts.put(file, List.of(text)));
         return grouped(texts);

@@ -122,7 +122,7 @@ final class TotalsSheet {
         String name = file.version().name();
         CheckList checks = remarks.checks.getOrDefault(name, new CheckList(List.of()));
         String unproven = remarks.unproven.about(name).english();
-        boolean isAmber = remarks.warnings.containsKey(name) || !unproven.isEmpty();
+        boolean isAmber = remarks.warnings.has(name) || !unproven.isEmpty();
         List<Object> cells = new ArrayList<>(List.of(
                 name,
                 BigDecimal.valueOf(totals.rows().values().stream()
@@ -136,7 +136,7 @@ final class TotalsSheet {
                         ? "Worth a look"
                         : checks.title().english());
         cells.add(Stream.of(
-                        remarks.warnings.getOrDefault(name, ""),
+                        remarks.warnings.about(name),
                         unproven,
                         rejected > 0
                                 ? "its rejected rows are in "
