@@ -46,17 +46,20 @@ public final class Rounding {
 
     /**
      * Whether two lists break one total down in different ways. Lists with mostly the same figures, such as the numbers or the base pay
-     * of the same people, have equal sums too, and are no such case. NaN stands for no figure.
+     * of the same people, have equal sums too, and are no such case. Small groups of one item each do not make them such lists. NaN stands for no figure.
      */
     public static boolean breakDownOneTotal(double[] one, double[] other) {
         double[] shorter = amounts(one.length <= other.length ? one : other);
         double[] longer = amounts(one.length <= other.length ? other : one);
+        double[] shared = Arrays.stream(shorter)
+                .filter(figure -> Arrays.binarySearch(longer, figure) >= 0)
+                .toArray();
         return areSameTotal(Arrays.stream(shorter).sum(), Arrays.stream(longer).sum(), longer.length)
-                && 2
-                                * Arrays.stream(shorter)
-                                        .filter(figure -> Arrays.binarySearch(longer, figure) >= 0)
-                                        .count()
-                        <= shorter.length;
+                && (2 * shared.length <= shorter.length || 2 * size(shared) < size(shorter));
+    }
+
+    private static double size(double[] figures) {
+        return Arrays.stream(figures).map(Math::abs).sum();
     }
 
     private static double[] amounts(double[] figures) {
