@@ -2,6 +2,8 @@ package io.landfall.engine.layout;
 
 import static io.landfall.format.value.TitleWords.letters;
 
+import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
 import io.landfall.engine.layout.header.CrossTable;
 import io.landfall.engine.layout.mark.Wording;
@@ -19,7 +21,9 @@ import io.landfall.format.value.Vocabulary.Meaning;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,6 +33,9 @@ import java.util.stream.IntStream;
 final class SheetSubjects {
     /** The sum of evidence from which a person is asked. */
     private static final int ENOUGH = 3;
+
+    /** So many such sheets are one question. They also show a workbook of measures, whose other sheets need less evidence. */
+    private static final int MANY = 3;
 
     private SheetSubjects() {}
 
@@ -75,7 +82,7 @@ final class SheetSubjects {
         }
     }
 
-    /** Asks about each such sheet, and returns those that are left out. Summaries have a question of their own. */
+    /** Asks about such sheets, and returns those that are left out. Summaries have a question of their own. */
     static List<Sheet> unwanted(List<Subject> all, Decisions decisions) throws UnreadableFileException {
         List<Subject> subjects = all.stream()
                 .filter(each ->
@@ -83,7 +90,44 @@ final class SheetSubjects {
                 .toList();
         double sum =
                 subjects.stream().mapToDouble(each -> each.figures().getSum()).sum();
+        Map<Sheet, Question> doubts = doubts(subjects, sum, ENOUGH);
+        if (doubts.values().stream().filter(SheetSubjects::advisesToLeaveOut).count() >= MANY) {
+            doubts = doubts(subjects, sum, ENOUGH - 1);
+        }
         List<Sheet> unwanted = new ArrayList<>();
+        List<Sheet> open = new ArrayList<>();
+        for (Map.Entry<Sheet, Question> doubt : doubts.entrySet()) {
+            if (advisesToLeaveOut(doubt.getValue())
+                    && decisions.given(doubt.getValue()).isEmpty()) {
+                open.add(doubt.getKey());
+            }
+        }
+        if (open.size() >= MANY
+                && decisions.policy().asksAboutContent()
+                && !decisions.policy().neverWaits()) {
+            String answer = decisions.decide(TableQuestions.otherTitles(
+                    open.stream().map(Sheet::name).toList(),
+                    subjects.get(0).sheet().name()));
+            if (!answer.equals(ColumnChoices.EACH_ALONE)) {
+                open.forEach(doubts::remove);
+                unwanted.addAll(answer.equals(Decisions.KEEP) ? List.of() : open);
+            }
+        }
+        for (Map.Entry<Sheet, Question> doubt : doubts.entrySet()) {
+            if (decisions.confirms(doubt.getValue())) {
+                unwanted.add(doubt.getKey());
+            }
+        }
+        return unwanted;
+    }
+
+    private static boolean advisesToLeaveOut(Question question) {
+        return question.likeliest().value().equals(Decisions.LEAVE_OUT);
+    }
+
+    /** The question about each doubtful sheet. {@code enough} is the evidence that a title with another subject needs. */
+    private static Map<Sheet, Question> doubts(List<Subject> subjects, double sum, int enough) {
+        Map<Sheet, Question> doubts = new LinkedHashMap<>();
         for (Subject own : subjects) {
             Subject first = subjects.get(0);
             List<String> usual =
@@ -101,15 +145,19 @@ final class SheetSubjects {
             boolean hasOnlyTitle = title.isPresent() && isNumbered && own.hasPeriods() && first.hasPeriods();
             boolean isOther = (subject.isPresent() || (title.isEmpty() && !isNumbered))
                     && !(subjects.size() > 2 && Math.abs(2 * first.figures().getSum() - sum) < sum / 1_000)
-                    && evidence(own, first, subject.orElse(""), isNumbered) >= ENOUGH;
+                    && evidence(own, first, subject.orElse(""), isNumbered) >= (subject.isPresent() ? enough : ENOUGH);
             Advice advice = subject.isEmpty() && !isOther ? Advice.KEEP : Advice.LEAVE_OUT;
-            if ((hasOnlyTitle || isOther)
-                    && decisions.confirms(TableQuestions.otherTitle(
-                            own.sheet().name(), title.orElse(""), first.sheet().name(), advice))) {
-                unwanted.add(own.sheet());
+            if (hasOnlyTitle || isOther) {
+                doubts.put(
+                        own.sheet(),
+                        TableQuestions.otherTitle(
+                                own.sheet().name(),
+                                title.orElse(""),
+                                first.sheet().name(),
+                                advice));
             }
         }
-        return unwanted;
+        return doubts;
     }
 
     private static int evidence(Subject own, Subject first, String title, boolean isNumbered) {

@@ -21,7 +21,7 @@ public final class LostRows {
             "second-table:blank");
 
     /** What these leave out is probably another table, and a workbook often has several. */
-    private static final Set<String> OTHER_MEASURES = Set.of("sheet:unit", "sheet:title");
+    private static final Set<String> OTHER_MEASURES = Set.of("sheet:unit", "sheet:title", "sheet:titles");
 
     private static final int MAX_OTHER_MEASURES = 10;
 

@@ -1,5 +1,6 @@
 package io.landfall.engine.question;
 
+import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Kind;
@@ -74,6 +75,22 @@ public final class TableQuestions {
                         .with("title", Decisions.shown(title))
                         .with("other", Decisions.shown(firstSheet));
         return sheet("title", sheet, text, advice);
+    }
+
+    /** About several sheets that may hold other measures. An answer is about exactly these. */
+    public static Question otherTitles(List<String> sheets, String firstSheet) {
+        Message text = Message.of("look.sheet-titles")
+                .with("sheets", Decisions.listed(sheets))
+                .with("other", Decisions.shown(firstSheet));
+        return Entry.of(
+                        Kind.SHEET,
+                        "titles",
+                        Decisions.scope(sheets.stream().sorted().toList()),
+                        text)
+                .choice(Decisions.LEAVE_OUT, Message.of("look.extracts.leave-out"))
+                .choice(Decisions.KEEP, Message.of("sheet.keep"))
+                .choice(ColumnChoices.EACH_ALONE, Message.of("look.sheet-titles.each"))
+                .orRefuse();
     }
 
     private static Question sheet(String subject, String sheet, Message text, Advice advice) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.decision.Decisions;
+import io.landfall.engine.question.Advice;
 import io.landfall.engine.question.TableQuestions;
 import java.io.IOException;
 import java.util.List;
@@ -136,5 +137,52 @@ class RelatedSheetsTest {
         byte[] file = routes("Parcels from Leeds to York", "Parcels from Hull to York");
 
         assertThat(Reading.of(TRIPS, file, Map.of()).rows()).hasSize(4);
+    }
+
+    @Test
+    void groupsWithOneItemDoNotHideABreakdown() throws IOException {
+        WrittenBook book = new WrittenBook()
+                .sheet("First")
+                .row("name", "amount")
+                .row("Meals", "$3,759.41")
+                .row("Hot drinks", "$268.45")
+                .row("Cold drinks", "$464.91")
+                .sheet("Second")
+                .row("name", "amount")
+                .row("Soup", "$1,707.46")
+                .row("Pie", "$2,051.95")
+                .row("Tea", "$268.45")
+                .row("Cider", "$464.91");
+
+        assertThat(Reading.recommended(SALES, book.xlsx()).rows()).hasSize(4);
+    }
+
+    @Test
+    void oneQuestionCoversManySheetsWithOtherTitlesAndSingleAnswersStay() throws IOException {
+        WrittenBook book = new WrittenBook();
+        List<String> titles = List.of("", " with delays", " at night", " with complaints");
+        for (int sheet = 0; sheet < titles.size(); sheet++) {
+            book.sheet("Part " + "ABCD".charAt(sheet))
+                    .row("Trips" + titles.get(sheet))
+                    .row()
+                    .row("name", "amount")
+                    .row("Ann", sheet == 0 ? 9_100 : 17 + sheet)
+                    .row("Bob", sheet == 0 ? 8_300 : 29 + sheet);
+        }
+        byte[] bytes = book.xlsx();
+        Question question = Reading.question(SALES, bytes);
+        Map<String, String> single = Map.of(
+                TableQuestions.otherTitle("Part B", "", "", Advice.LEAVE_OUT).id(), Decisions.KEEP,
+                TableQuestions.otherTitle("Part C", "", "", Advice.LEAVE_OUT).id(), Decisions.LEAVE_OUT,
+                TableQuestions.otherTitle("Part D", "", "", Advice.LEAVE_OUT).id(), Decisions.LEAVE_OUT);
+
+        assertThat(question.text().english()).contains("'Part B', 'Part C', 'Part D'");
+        assertThat(Reading.of(SALES, bytes, Map.of(question.id(), Decisions.LEAVE_OUT))
+                        .rows())
+                .hasSize(2);
+        assertThat(Reading.of(SALES, bytes, Map.of(question.id(), Decisions.KEEP))
+                        .rows())
+                .hasSize(8);
+        assertThat(Reading.of(SALES, bytes, single).rows()).hasSize(4);
     }
 }

@@ -94,6 +94,7 @@ class QuestionIdsTest {
         has(TableQuestions.continues("May"), "sheet@8c78fe5b9936 *leave-out keep refuse");
         has(TableQuestions.repeats("May"), "sheet@8c78fe5b9936 *leave-out keep refuse");
         has(TableQuestions.extracts(List.of("May"), "All"), "sheet:extracts@9f4bac46063d *leave-out keep refuse");
+        has(TableQuestions.otherTitles(List.of("May"), "All"), "sheet:titles@8c78fe5b9936 *leave-out keep each refuse");
         has(TableQuestions.selection("May", "All"), "sheet:selection@8c78fe5b9936 *leave-out keep refuse");
         has(TableQuestions.otherUnit("May", "t", "kg"), "sheet:unit@8c78fe5b9936 *leave-out keep refuse");
         has(
