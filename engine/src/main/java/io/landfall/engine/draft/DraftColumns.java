@@ -67,6 +67,7 @@ final class DraftColumns {
             mergedInto.put(profile, earlier == null ? profile : earlier);
             if (earlier != null) {
                 earlier.absorb(profile);
+                earlier.aliases.addAll(profile.aliases);
                 absent.remove(earlier);
             } else if (!isFirst) {
                 absent.add(profile);

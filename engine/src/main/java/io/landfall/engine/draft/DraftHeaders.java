@@ -96,6 +96,7 @@ final class DraftHeaders {
                     questions);
         }
         converted.forEach((column, header) -> column.convertTo(header));
+        converted.keySet().forEach(column -> column.aliases.clear());
         tables.forEach(table -> table.columns()
                 .forEach(column -> headers.computeIfAbsent(keyOf(column), any -> new LinkedHashMap<>())
                         .merge(column.header, 1, Integer::sum)));
@@ -117,7 +118,7 @@ final class DraftHeaders {
 
     /**
      * Where one sender writes a group above a header and another does not, both get the header without the group, unless another
-     * field continues that column as well. A period above is dropped, too.
+     * field continues that column as well. A period above is dropped, too, and so are {@link OwnPeriods}.
      */
     static void dropGroups(List<FileSample> files) {
         Map<String, Supplier<Field>> plain = new HashMap<>();
@@ -132,6 +133,7 @@ final class DraftHeaders {
         for (FileSample file : files) {
             file.tables().forEach(table -> dropGroups(table, plain));
         }
+        OwnPeriods.drop(files);
     }
 
     private static void dropGroups(FileSample.Table table, Map<String, Supplier<Field>> plain) {

@@ -8,6 +8,7 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.Question;
 import io.landfall.engine.layout.Reading;
 import io.landfall.engine.layout.WrittenBook;
+import io.landfall.engine.layout.header.ColumnNames;
 import io.landfall.engine.trial.ContractTrial.SourceFile;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -171,7 +172,7 @@ class DraftHeadersTest {
                 .filteredOn(column -> column.type().hasDate())
                 .hasSize(1);
         assertThat(contract.columns().stream().flatMap(column -> contract.reading().aliasesOf(column).stream()))
-                .contains("Availabile berths", "2024 Lower Lake");
+                .contains("Availabile berths", "{period} Lower Lake");
     }
 
     @Test
@@ -281,5 +282,57 @@ class DraftHeadersTest {
         add("Boat,Amount", "Gull,410", "Tern,520", "Swan,480");
 
         assertThat(Reading.of(draft(), wider).rows().get(0)).startsWith("2025-01-20|Gull|431");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "January 2025 Sales, February 2025 Sales, March 2025 Sales, Sales",
+        "Остаток на 01.02.2025, Остаток на 01.03.2025, Остаток на 01.04.2025, Остаток",
+        "Выручка за январь, Выручка за февраль, Выручка за март, Выручка",
+        "Sales (2025-01), Sales (2025-02), Sales (2025-03), Sales"
+    })
+    void aHeaderWithThePeriodOfItsFileIsOneColumn(String first, String second, String next, String column)
+            throws IOException {
+        addFile("hires 2025-01.csv", "Boat," + first, "Gull,410", "Tern,520");
+        addFile("hires 2025-02.csv", "Boat," + second, "Gull,430", "Tern,560");
+        DatasetContract contract = draft();
+
+        assertThat(contract.columns())
+                .extracting(Column::source)
+                .startsWith("Boat", column)
+                .doesNotContain(second);
+        assertThat(asked).isEmpty();
+        assertThat(new ColumnNames(contract).match(List.of(next, "Boat"))).containsExactly(1, 0);
+    }
+
+    @Test
+    void thisYearAndLastYearStayApart() throws IOException {
+        addFile("hires 2023.csv", "Boat,Sales 2023,Sales 2022", "Gull,410,300", "Tern,520,310");
+        addFile("hires 2024.csv", "Boat,Sales 2024,Sales 2023", "Gull,430,410", "Tern,560,520");
+        DatasetContract contract = draft();
+        ColumnNames names = new ColumnNames(contract);
+
+        assertThat(contract.columns()).extracting(Column::source).startsWith("Boat", "Sales", "Sales earlier");
+        assertThat(names.match(List.of("Boat", "Sales 2024", "Sales 2025"))).containsExactly(0, 2, 1);
+        assertThat(names.match(List.of("Boat", "Sales 2024"))).containsExactly(0, -1);
+    }
+
+    @Test
+    void aYearThatIsNotThatOfEachFileStaysInTheHeader() throws IOException {
+        addFile("hires 2025-05.csv", "Boat,Target 2025,Built 1990", "Gull,410,3", "Tern,520,4");
+        addFile("hires 2025-06.csv", "Boat,Target 2025,Built 2010", "Gull,430,5", "Tern,560,6");
+
+        assertThat(draft().columns())
+                .extracting(Column::source)
+                .contains("Target 2025")
+                .doesNotContain("Built");
+    }
+
+    @Test
+    void aWordForNoNumberMayFillMostOfAColumnInOneFile() throws IOException {
+        addFile("hires 2025-01.csv", "Boat,Sales", "Gull,410", "Tern,520", "Skua,77", "Auk,withheld", "Loon,withheld");
+        addFile("hires 2025-02.csv", "Boat,Sales", "Gull,430", "Tern,withheld", "Auk,withheld", "Loon,withheld");
+
+        assertThat(draft().columns().get(1).type().isNumber()).isTrue();
     }
 }

@@ -10,6 +10,7 @@ import io.landfall.format.record.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -40,6 +41,7 @@ public final class ColumnNames {
     private final Map<String, List<Integer>> declared = new HashMap<>();
     private final Map<String, List<Integer>> normalised = new HashMap<>();
     private final Map<String, List<Integer>> aliases = new HashMap<>();
+    private final Map<String, List<Integer>> patterns = new HashMap<>();
     private final List<Integer> inFile;
     private final int longestKey;
 
@@ -57,7 +59,9 @@ public final class ColumnNames {
             Column column = columns.get(index);
             add(declared, HeaderKey.tidy(column.source()), index);
             add(normalised, key(column.source()), index);
-            contract.reading().aliasesOf(column).forEach(alias -> add(aliases, key(alias), index));
+            contract.reading()
+                    .aliasesOf(column)
+                    .forEach(alias -> add(DatedHeader.isPattern(alias) ? patterns : aliases, key(alias), index));
             column.unit().ifPresent(unit -> add(aliases, HeaderKey.of(column.source() + unit), index));
         }
         this.longestKey = Stream.concat(normalised.keySet().stream(), aliases.keySet().stream())
@@ -92,6 +96,11 @@ public final class ColumnNames {
         assign(names, declared, columnOfField, taken);
         assign(keys, normalised, columnOfField, taken);
         assign(keys, aliases, columnOfField, taken);
+        if (!patterns.isEmpty()) {
+            List<String> dated = new ArrayList<>(Collections.nCopies(names.size(), ""));
+            DatedHeader.among(names).forEach((field, name) -> dated.set(field, key(name.alias())));
+            assign(dated, patterns, columnOfField, taken);
+        }
         return columnOfField;
     }
 
@@ -148,7 +157,9 @@ public final class ColumnNames {
     /** Whether a name is the declared one of a column, or an alias. */
     boolean isDeclared(String name, Column column) {
         return renaming.apply(name).equals(HeaderKey.tidy(column.source()))
-                || contract.reading().aliasesOf(column).contains(name);
+                || contract.reading().aliasesOf(column).contains(name)
+                || (contract.reading().aliasesOf(column).stream().anyMatch(DatedHeader::isPattern)
+                        && !DatedHeader.among(List.of(name)).isEmpty());
     }
 
     /** Removes the group's name from a stacked header, if the rest is unique and only the rest matches a column. */
