@@ -42,8 +42,6 @@ enum SeriesSign {
     NO_WORD(3.5),
     /** In place of that sign and the next. Figures that grow from each file to the next may be running totals, or rising sales. */
     ONLY_GROWTH(3.5),
-    /** In its place. No item's sales rise on each day of a week, so this is enough to recommend. */
-    DAILY_GROWTH(5),
     /** Beyond chance. Rents stay, too, so it counts only from day to day, or if nothing is added up. */
     STEADY_FIGURES(6),
     /** Each row has the time of its item's last change: some rows return with a new time, and the others as they were. */

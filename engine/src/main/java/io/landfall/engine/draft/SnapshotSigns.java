@@ -31,9 +31,6 @@ final class SnapshotSigns {
     /** The figures of so many rows don't all grow by chance. */
     private static final int SURE_GROWTH = 20;
 
-    /** So many steps from day to day don't all go up by chance. */
-    private static final int SURE_DAYS = 4;
-
     /** A running total grows by more in the last month of a year. Smaller steps are steady figures. */
     private static final double MIN_GROWTH = 1.05;
 
@@ -59,7 +56,6 @@ final class SnapshotSigns {
     private int rows;
     private int unchanged;
     private boolean onlyGrow = true;
-    private boolean areDaily = true;
     private long grown;
 
     /**
@@ -111,7 +107,6 @@ final class SnapshotSigns {
 
     private void add(SeenFile earlier, SeenFile later, long days) {
         pairs++;
-        areDaily &= days <= MAX_DAILY_GAP;
         boolean hasWord = hasWord(later);
         boolean staysByNature = sums.isEmpty() || (days <= MAX_DAILY_GAP && !rowsHaveOwnDates);
         boolean isWordless = !hasWord && !rowsHaveOwnDates && isWordless(later);
@@ -249,11 +244,10 @@ final class SnapshotSigns {
         double ofFigures = SeriesSign.NO_WORD.times(wordless / count)
                 + SeriesSign.STEADY_FIGURES.times(stay / count * Math.min(1, rows / SURE_ROWS));
         boolean mayRunOn = onlyGrow && pairs > 1 && grown >= SURE_GROWTH;
-        SeriesSign growth = areDaily && pairs >= SURE_DAYS ? SeriesSign.DAILY_GROWTH : SeriesSign.ONLY_GROWTH;
         return SeriesSign.SNAPSHOTS.times(1)
                 + SeriesSign.SAME_ITEMS.times(items / count)
                 + SeriesSign.LEVEL_WORD.times(words / count)
                 + SeriesSign.LEVEL_NAME.times(names / count)
-                + Math.max(ofFigures, growth.when(mayRunOn));
+                + Math.max(ofFigures, SeriesSign.ONLY_GROWTH.when(mayRunOn));
     }
 }

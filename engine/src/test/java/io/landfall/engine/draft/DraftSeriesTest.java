@@ -292,17 +292,6 @@ class DraftSeriesTest {
     }
 
     @Test
-    void recommendsSnapshotsForFiguresThatGrowOnEachDayOfAWeek() throws IOException {
-        assertThat(series(IntStream.rangeClosed(1, 5)
-                        .mapToObj(day -> list(
-                                "2025-03-1" + day + ".csv",
-                                "Hall,Amount",
-                                row -> "Hall " + row + "," + day * (100 + 7 * row)))
-                        .toArray(SourceFile[]::new)))
-                .startsWith("SNAPSHOTS FILE");
-    }
-
-    @Test
     void addsUpFiguresThatRiseSlowly() throws IOException {
         assertThat(series(IntStream.rangeClosed(1, 3)
                         .mapToObj(month -> list(
