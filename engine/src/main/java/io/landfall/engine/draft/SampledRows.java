@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.cell.CorrectedRow;
 import io.landfall.engine.history.AuditFolder;
+import io.landfall.engine.history.By;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.history.VersionRows;
 import io.landfall.engine.history.rows.RowShape;

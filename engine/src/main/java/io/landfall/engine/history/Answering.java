@@ -154,7 +154,7 @@ final class Answering {
                 rows.compare(version, other, answer == Answer.UPDATE ? rules.updates() : rules.pairs())
                         .mine()
                         .size(),
-                rows.compare(version, other, VersionRows.By.VALUES).mine().size());
+                rows.compare(version, other, By.VALUES).mine().size());
         // Corrected rows update their original, also if that came second.
         if (answer == Answer.UPDATE && rules.corrects(other, version, shared)) {
             displacement.put(fork, Links.add(fork.get(other.id()), fork.get(id), answer, shared));

@@ -198,7 +198,7 @@ final class Displacement {
         if (!rules.key().isEmpty() || !Links.leaveRows(winner, loser, paired.size())) {
             return new Loss(winner, loser, paired);
         }
-        RowSet equal = rows.compare(loser, winner, VersionRows.By.VALUES).mine();
+        RowSet equal = rows.compare(loser, winner, By.VALUES).mine();
         return new Loss(winner, loser, equal.plus(paired.intersect(pending.ended(loser.id()))));
     }
 

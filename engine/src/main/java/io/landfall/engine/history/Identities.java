@@ -3,7 +3,6 @@ package io.landfall.engine.history;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
-import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
 import java.time.Duration;

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Finds the corrections that would no longer count if a version did. Under a contract without a series, a correction without a
  * reason ends with its version, as in release 1.1.
  */
-final class LostCorrections {
+public final class LostCorrections {
     private static final int MAX_LINES = 5;
     private static final String UNCORRECTED = "cell.doubt.uncorrected";
 
@@ -191,7 +191,7 @@ final class LostCorrections {
         }
         boolean isSource = rules.shareRecords(version, old)
                 && !version.stored().sha256().equals(old.stored().sha256());
-        boolean mayCarry = isSource && !Rules.isApartFromReturned(old, version);
+        boolean mayCarry = isSource && !isApartFromReturned(old, version);
         Predicate<CorrectedRow> isCarried = row -> row.canBeCarried() && mayCarry;
         List<CorrectedRow> lost = all.get().stream()
                 .filter(row -> !row.isKept() && rules.keeps(row) && counting.contains(row.number()))
@@ -221,5 +221,10 @@ final class LostCorrections {
         return canBeCarried
                 ? Message.of("cell.doubt.uncorrected").with("file", old.name()).with("lines", lines)
                 : Message.of("cell.doubt.differs").with("file", old.name()).with("lines", lines);
+    }
+
+    /** Whether a version has none of the dates of a returned one. It may be the next period, so only a person carries corrections. */
+    public static boolean isApartFromReturned(Version old, Version version) {
+        return old.decision().returned().isPresent() && !mayOverlap(old, version);
     }
 }

@@ -54,10 +54,7 @@ final class ReleasedChoices {
             Version other = finding.other();
             if (other.stored().rows() == count
                     && !format(other).equals(format(version))
-                    && rows.compare(version, other, VersionRows.By.VALUES)
-                                    .mine()
-                                    .sizeAmong(count)
-                            == count) {
+                    && rows.compare(version, other, By.VALUES).mine().sizeAmong(count) == count) {
                 return true;
             }
         }

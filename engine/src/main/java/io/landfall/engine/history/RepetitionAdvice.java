@@ -4,7 +4,6 @@ import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;

@@ -7,7 +7,6 @@ import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
-import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
 import java.util.ArrayList;

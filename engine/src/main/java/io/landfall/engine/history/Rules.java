@@ -234,11 +234,6 @@ public final class Rules {
                 && shareKeys(one, other);
     }
 
-    /** Whether a version has none of the dates of a returned one. It may be the next period, so only a person carries corrections. */
-    public static boolean isApartFromReturned(Version old, Version version) {
-        return old.decision().returned().isPresent() && !LostCorrections.mayOverlap(old, version);
-    }
-
     /** Whether a correction outlasts its version. */
     public boolean keeps(CorrectedRow row) {
         return hasSeries() || row.hasReason();
@@ -273,13 +268,13 @@ public final class Rules {
                         .isPresent();
     }
 
-    VersionRows.By pairs() {
-        return key.isEmpty() ? VersionRows.By.VALUES : VersionRows.By.KEY;
+    By pairs() {
+        return key.isEmpty() ? By.VALUES : By.KEY;
     }
 
     /** The pairs in which one row may count in place of the other. */
-    VersionRows.By updates() {
-        return key.isEmpty() ? VersionRows.By.LABELS : VersionRows.By.KEY;
+    By updates() {
+        return key.isEmpty() ? By.LABELS : By.KEY;
     }
 
     boolean skipsCopies() {

@@ -30,7 +30,7 @@ final class UnpairedRows {
         }
         VersionRows.Shared pairs = rows.compare(version, other, rules.updates());
         if (Links.leaveRows(version, other, pairs.mine().size())) {
-            pairs = rows.compare(version, other, VersionRows.By.VALUES);
+            pairs = rows.compare(version, other, By.VALUES);
         }
         return Math.min(left(pending, version, pairs.mine(), other), left(pending, other, pairs.theirs(), version));
     }

@@ -21,6 +21,7 @@ import io.landfall.engine.cell.MatchCorrections;
 import io.landfall.engine.hdfs.BlockMissingException;
 import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.engine.hdfs.PinnedContracts;
+import io.landfall.engine.history.LostCorrections;
 import io.landfall.engine.history.Rules;
 import io.landfall.engine.manifest.CellEdit;
 import io.landfall.engine.manifest.Corrections;
@@ -200,7 +201,7 @@ public final class KeepCorrections {
         for (Source source : sources) {
             if (isOpen(version)
                     && isCorrected(source.version())
-                    && !Rules.isApartFromReturned(source.version(), version)) {
+                    && !LostCorrections.isApartFromReturned(source.version(), version)) {
                 wanted = carry(source, entry, wanted, CorrectedRow::carried);
             }
         }

@@ -2,7 +2,7 @@ package io.landfall.engine.history.rows;
 
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.engine.history.VersionRows.By;
+import io.landfall.engine.history.By;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.engine.history.VersionRows.By;
+import io.landfall.engine.history.By;
 import io.landfall.engine.history.VersionRows.Selection;
 import io.landfall.engine.history.rows.HashJoin.Paired;
 import io.landfall.engine.history.rows.Slices.Group;

@@ -1,8 +1,8 @@
 package io.landfall.engine.history.rows;
 
 import io.landfall.contract.internal.history.Version;
+import io.landfall.engine.history.By;
 import io.landfall.engine.history.Revision;
-import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.history.VersionRows.Shared;
 import java.io.IOException;
 import java.util.ArrayList;

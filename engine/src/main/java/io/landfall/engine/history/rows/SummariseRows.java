@@ -1,8 +1,8 @@
 package io.landfall.engine.history.rows;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.engine.history.By;
 import io.landfall.engine.history.Rules;
-import io.landfall.engine.history.VersionRows.By;
 import io.landfall.engine.validation.TypedBatch;
 import java.util.ArrayList;
 import java.util.List;

@@ -22,7 +22,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.engine.hdfs.BlockMissingException;
-import io.landfall.engine.history.VersionRows.By;
+import io.landfall.engine.history.By;
 import io.landfall.engine.history.VersionRows.Selection;
 import io.landfall.engine.history.VersionRows.Shared;
 import io.landfall.engine.storage.FileResult;
