@@ -11,19 +11,19 @@
   <description>Makes the files that people drop into a cloud folder land: whole, checked, stored and reported, with every row accounted for.</description>
 
   <modules>
-    <module>contract</module>
+    <module>core/contract</module>
     <module>samples/simulators</module>
     <module>testing/generator</module>
-    <module>formats</module>
+    <module>core/formats</module>
     <module>core/audit</module>
     <module>engine</module>
     <module>flink-job</module>
     <module>testing/servers</module>
     <module>report-job</module>
-    <module>publish</module>
-    <module>collect</module>
+    <module>connectors/publish</module>
+    <module>connectors/collect</module>
     <module>deploy/guard</module>
-    <module>local-chat</module>
+    <module>deploy/local-chat</module>
     <module>deploy/flink-metrics</module>
     <module>bot</module>
     <module>deploy/deployer</module>

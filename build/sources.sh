@@ -77,7 +77,7 @@ source_version() { sed -n 's|^  <version>\(.*\)</version>.*|\1|p' "$root/pom.xml
 remove_other_versions() {
   local current jar name
   current="$(source_version)"
-  for jar in "$root"/{*,{core,deploy,samples,testing}/*}/target/landfall-*.jar; do
+  for jar in "$root"/{*,{connectors,core,deploy,samples,testing}/*}/target/landfall-*.jar; do
     [[ -f "$jar" && "${jar/%-tests.jar/.jar}" != *"-$current.jar" ]] || continue
     for name in "$@"; do rm -rf "${jar%/target/*}/target/$name"; done
   done

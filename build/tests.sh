@@ -67,7 +67,7 @@ build_for_tests() {
   fi
   # Error Prone sees only what is compiled, and an earlier build may have run without it.
   if "$lints" || has_lost_resources || has_restored_inputs; then
-    rm -rf {*,{core,deploy,samples,testing}/*}/target/{classes,test-classes,generated-sources,maven-status}
+    rm -rf {*,{connectors,core,deploy,samples,testing}/*}/target/{classes,test-classes,generated-sources,maven-status}
   fi
   echo unfinished >>"$tests_built"
   package "${arguments[@]}"

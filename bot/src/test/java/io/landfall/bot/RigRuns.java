@@ -76,7 +76,7 @@ final class RigRuns {
         this.lone = lone;
         this.history = lone.job.history("rig");
         for (String name : List.of("schema.sql", "names.sql")) {
-            sql(Files.readString(Path.of("../publish/src/main/resources/io/landfall/publish/postgres", name)));
+            sql(Files.readString(Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", name)));
         }
         sql(TABLES.formatted(ResultTable.LIMITS.columns(), ResultTable.EXCEEDANCES.columns())
                 .replace("STRING", "text")

@@ -53,7 +53,7 @@ class PublishedFiguresTest {
     void connect(@TempDir Path folder) throws Exception {
         connection = DriverManager.getConnection(TestDatabase.url(folder), null, TestDatabase.password());
         for (String script : List.of("schema.sql", "names.sql", "versions.sql")) {
-            sql(Files.readString(Path.of("../publish/src/main/resources/io/landfall/publish/postgres", script)));
+            sql(Files.readString(Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", script)));
         }
     }
 

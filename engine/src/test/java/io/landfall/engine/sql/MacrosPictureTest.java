@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dsurefire.failIfNoSpecifiedTests=false -Dpage.write=true} draws it anew.
  */
 class MacrosPictureTest {
-    private static final Path PICTURE = Path.of("../docs/pictures/macros.svg");
+    private static final Path PICTURE = Path.of("../../docs/pictures/macros.svg");
     private static final int ROWS = 90;
     private static final int WIDTH = 400;
     private static final int HEIGHT = 190;

@@ -125,7 +125,7 @@ class AlarmRatesTest {
     }
 
     private static List<List<String>> cut(String sample, Function<String[], String> fileOfRow) throws IOException {
-        return List.copyOf(Files.readAllLines(Path.of("../samples", sample)).stream()
+        return List.copyOf(Files.readAllLines(Path.of("../../samples", sample)).stream()
                 .skip(1)
                 .collect(Collectors.groupingBy(
                         line -> fileOfRow.apply(line.split(",", -1)), TreeMap::new, Collectors.toList()))

@@ -69,8 +69,8 @@ class SwarmSettingsTest {
     @CsvSource({
         "flink-job, processing.yml, DATASETS",
         "report-job, reporting.yml, DATASETS|REPORTS",
-        "publish, (database|publish-.*).yml, ''",
-        "collect, collect.*.yml, ''",
+        "connectors/publish, (database|publish-.*).yml, ''",
+        "connectors/collect, collect.*.yml, ''",
         "bot, bot.*.yml, ''"
     })
     void eachServiceGetsTheSettingsThatItsCodeReads(String module, String stackFiles, String copied)
