@@ -16,7 +16,11 @@
     <module>testing/generator</module>
     <module>core/formats</module>
     <module>core/audit</module>
-    <module>engine</module>
+    <module>core/totals</module>
+    <module>core/reading</module>
+    <module>core/rows</module>
+    <module>core/history</module>
+    <module>core/drafting</module>
     <module>flink-job</module>
     <module>testing/servers</module>
     <module>report-job</module>
@@ -198,7 +202,27 @@
       </dependency>
       <dependency>
         <groupId>io.landfall</groupId>
-        <artifactId>landfall-engine</artifactId>
+        <artifactId>landfall-totals</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-reading</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-rows</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-history</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-drafting</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -264,7 +288,25 @@
       </dependency>
       <dependency>
         <groupId>io.landfall</groupId>
-        <artifactId>landfall-engine</artifactId>
+        <artifactId>landfall-contract</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-rows</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-history</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.landfall</groupId>
+        <artifactId>landfall-drafting</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

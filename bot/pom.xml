@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-engine</artifactId>
+      <artifactId>landfall-drafting</artifactId>
     </dependency>
     <!-- Only the worker loads them; deploy/images/bot brings them. -->
     <dependency>
@@ -201,14 +201,14 @@
       <!-- The page shows the manual. -->
       <resource>
         <directory>../docs</directory>
-        <targetPath>io/landfall/bot/manual/docs</targetPath>
+        <targetPath>io/landfall/bot/page/manual/docs</targetPath>
       </resource>
       <resource>
         <directory>..</directory>
         <includes>
           <include>.env.example</include>
         </includes>
-        <targetPath>io/landfall/bot/manual</targetPath>
+        <targetPath>io/landfall/bot/page/manual</targetPath>
       </resource>
     </resources>
     <plugins>

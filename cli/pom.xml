@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-engine</artifactId>
+      <artifactId>landfall-drafting</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -60,6 +60,10 @@
     <dependency>
       <groupId>io.landfall</groupId>
       <artifactId>landfall-contract</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-totals</artifactId>
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>

@@ -32,7 +32,7 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-engine</artifactId>
+      <artifactId>landfall-drafting</artifactId>
     </dependency>
     <dependency>
       <groupId>io.cloudevents</groupId>
@@ -142,7 +142,19 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-engine</artifactId>
+      <artifactId>landfall-rows</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-history</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-drafting</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

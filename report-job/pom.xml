@@ -23,6 +23,10 @@
       <artifactId>landfall-contract</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-totals</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.cloudevents</groupId>
       <artifactId>cloudevents-kafka</artifactId>
     </dependency>

@@ -18,6 +18,10 @@
       <artifactId>landfall-contract</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-totals</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>

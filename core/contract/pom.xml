@@ -46,12 +46,6 @@
       <artifactId>cloudevents-core</artifactId>
     </dependency>
     <dependency>
-      <!-- A module that writes workbooks declares it itself. -->
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -66,4 +60,26 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Fixtures for the tests of core/totals. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Builds without tests need the artifact too. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-engine</artifactId>
+      <artifactId>landfall-drafting</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -137,7 +137,7 @@
                 </excludes>
               </artifactSet>
               <filters>
-                <!-- The job's jar has the engine and its libraries once more. -->
+                <!-- The job's jar has the modules of core/ and their libraries once more. -->
                 <filter>
                   <artifact>io.landfall:landfall-flink-job</artifact>
                   <includes>

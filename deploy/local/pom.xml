@@ -21,6 +21,12 @@
       <groupId>io.landfall</groupId>
       <artifactId>landfall-contract</artifactId>
     </dependency>
+    <!-- For the verbs of the command line that run with these libraries. -->
+    <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-totals</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
       <artifactId>landfall-deployer</artifactId>

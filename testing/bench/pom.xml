@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
+      <artifactId>landfall-totals</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
       <artifactId>landfall-local</artifactId>
     </dependency>
     <!-- Only so that all jars are laid out before, and one test system runs at a time. -->

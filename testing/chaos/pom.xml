@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
+      <artifactId>landfall-totals</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
       <artifactId>landfall-deployer</artifactId>
     </dependency>
     <dependency>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>landfall-fuzz</artifactId>
-  <description>Fuzz targets for the readers of external input. They are in the packages of the engine that they test.</description>
+  <description>Fuzz targets for the readers of external input. They are in the packages that they test.</description>
 
   <properties>
     <surefire.jvm.options>-Xmx1500m</surefire.jvm.options>
@@ -19,12 +19,24 @@
   <dependencies>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-engine</artifactId>
+      <artifactId>landfall-drafting</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.landfall</groupId>
-      <artifactId>landfall-engine</artifactId>
+      <artifactId>landfall-rows</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-history</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-drafting</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

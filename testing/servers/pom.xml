@@ -17,6 +17,10 @@
       <groupId>io.landfall</groupId>
       <artifactId>landfall-contract</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.landfall</groupId>
+      <artifactId>landfall-totals</artifactId>
+    </dependency>
     <!-- A module that starts a broker adds kafka_2.13. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -1,4 +1,4 @@
-@import io.landfall.bot.file.ShownQuestion
+@import io.landfall.bot.state.file.ShownQuestion
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param ShownQuestion asked

@@ -1,4 +1,4 @@
-@import io.landfall.bot.file.DigestFiles
+@import io.landfall.bot.state.file.DigestFiles
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param DigestFiles.Progress progress

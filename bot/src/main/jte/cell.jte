@@ -1,4 +1,4 @@
-@import io.landfall.bot.rejects.RejectsView
+@import io.landfall.bot.page.rejects.RejectsView
 @param RejectsView.Cell cell
 <label><bdi>${cell.title()}</bdi>
   @if(cell.isLong())

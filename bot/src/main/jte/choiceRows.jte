@@ -1,4 +1,4 @@
-@import io.landfall.bot.file.TextColumns
+@import io.landfall.bot.state.file.TextColumns
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.reading.Question
 @import java.util.List

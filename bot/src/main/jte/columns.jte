@@ -1,5 +1,5 @@
-@import io.landfall.bot.contracts.RuleWords
-@import io.landfall.bot.formula.ShownItems
+@import io.landfall.bot.page.contracts.RuleWords
+@import io.landfall.bot.page.formula.ShownItems
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.Column
 @import io.landfall.contract.dataset.DatasetContract

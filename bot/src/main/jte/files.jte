@@ -1,10 +1,10 @@
-@import io.landfall.bot.dataset.Datasets
-@import io.landfall.bot.file.DigestFiles
-@import io.landfall.bot.file.FileGroup
-@import io.landfall.bot.file.FileView
-@import io.landfall.bot.file.Verdict
-@import io.landfall.bot.file.page.FileList
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.dataset.Datasets
+@import io.landfall.bot.state.file.DigestFiles
+@import io.landfall.bot.state.file.FileGroup
+@import io.landfall.bot.state.file.FileView
+@import io.landfall.bot.state.file.Verdict
+@import io.landfall.bot.page.file.FileList
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.layout.Layout
 @import java.util.List

@@ -1,6 +1,6 @@
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
-@import io.landfall.bot.web.Pages
+@import io.landfall.bot.page.server.Pages
 @import java.util.List
 @param Texts texts
 @param Person person

@@ -1,5 +1,5 @@
-@import io.landfall.bot.contracts.MessagePages.Message
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.contracts.MessagePages.Message
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.source.TopicSource

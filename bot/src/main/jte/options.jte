@@ -1,6 +1,6 @@
-@import io.landfall.bot.file.ShownState
-@import io.landfall.bot.file.page.FileOptions
-@import io.landfall.bot.file.FileView
+@import io.landfall.bot.state.file.ShownState
+@import io.landfall.bot.page.file.FileOptions
+@import io.landfall.bot.state.file.FileView
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param FileView file

@@ -1,7 +1,7 @@
-@import io.landfall.bot.contracts.EditorForm
-@import io.landfall.bot.contracts.ShownHeaders
-@import io.landfall.bot.person.Person
-@import io.landfall.bot.sheet.SheetSource
+@import io.landfall.bot.page.contracts.EditorForm
+@import io.landfall.bot.page.contracts.ShownHeaders
+@import io.landfall.bot.state.person.Person
+@import io.landfall.bot.page.sheet.SheetSource
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.event.EventData.Dataset

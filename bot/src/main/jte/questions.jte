@@ -1,7 +1,7 @@
-@import io.landfall.bot.dataset.Datasets
-@import io.landfall.bot.file.ShownQuestion
-@import io.landfall.bot.file.TextColumns
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.dataset.Datasets
+@import io.landfall.bot.state.file.ShownQuestion
+@import io.landfall.bot.state.file.TextColumns
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.layout.FileRef
 @import java.util.List

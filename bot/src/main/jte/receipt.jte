@@ -1,4 +1,4 @@
-@import io.landfall.bot.receipt.Receipt
+@import io.landfall.bot.notice.receipt.Receipt
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param Receipt receipt

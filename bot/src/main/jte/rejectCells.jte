@@ -1,4 +1,4 @@
-@import io.landfall.bot.rejects.RejectsView
+@import io.landfall.bot.page.rejects.RejectsView
 @import io.landfall.bot.text.Texts
 @import java.util.Optional
 @param Texts texts

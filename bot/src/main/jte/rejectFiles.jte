@@ -1,6 +1,6 @@
-@import io.landfall.bot.file.FileView
-@import io.landfall.bot.file.ShownState
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.file.FileView
+@import io.landfall.bot.state.file.ShownState
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @param Texts texts

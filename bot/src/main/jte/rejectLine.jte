@@ -1,4 +1,4 @@
-@import io.landfall.bot.rejects.RejectsView
+@import io.landfall.bot.page.rejects.RejectsView
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param RejectsView view

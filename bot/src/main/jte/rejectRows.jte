@@ -1,4 +1,4 @@
-@import io.landfall.bot.rejects.RejectsView
+@import io.landfall.bot.page.rejects.RejectsView
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.ledger.RejectOverview.Filter
 @import java.util.List

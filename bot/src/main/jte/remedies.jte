@@ -1,5 +1,5 @@
-@import io.landfall.bot.file.FileView
-@import io.landfall.bot.file.page.Remedy
+@import io.landfall.bot.state.file.FileView
+@import io.landfall.bot.page.file.Remedy
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param FileView file

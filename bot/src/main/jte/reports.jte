@@ -1,4 +1,4 @@
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.report.ReportRequests
 @import io.landfall.bot.report.Reports
 @import io.landfall.bot.report.Standing

@@ -1,5 +1,5 @@
-@import io.landfall.bot.person.Person
-@import io.landfall.bot.table.TablePages
+@import io.landfall.bot.state.person.Person
+@import io.landfall.bot.state.table.TablePages
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @import java.util.Optional

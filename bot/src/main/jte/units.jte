@@ -1,5 +1,5 @@
 @import io.landfall.bot.text.Texts
-@import io.landfall.bot.totals.Summed
+@import io.landfall.bot.state.totals.Summed
 @import io.landfall.contract.total.UnitTotals
 @param Texts texts
 @param UnitTotals units

@@ -1,4 +1,4 @@
-@import io.landfall.bot.file.FileView
+@import io.landfall.bot.state.file.FileView
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param FileView file

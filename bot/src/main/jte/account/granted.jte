@@ -1,4 +1,4 @@
-@import io.landfall.bot.dataset.Datasets
+@import io.landfall.bot.state.dataset.Datasets
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.command.Role
 @import java.util.List

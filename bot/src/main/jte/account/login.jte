@@ -1,4 +1,4 @@
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @param Texts texts

@@ -1,7 +1,7 @@
-@import io.landfall.bot.account.AccountLinks
-@import io.landfall.bot.account.Member
-@import io.landfall.bot.dataset.Datasets
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.account.AccountLinks
+@import io.landfall.bot.page.account.Member
+@import io.landfall.bot.state.dataset.Datasets
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.command.Role
 @import java.util.List

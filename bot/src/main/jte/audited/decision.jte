@@ -1,4 +1,4 @@
-@import io.landfall.bot.overview.Needs
+@import io.landfall.bot.page.overview.Needs
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.upgrade.audit.LateAudit
 @param Texts texts

@@ -1,5 +1,5 @@
-@import io.landfall.bot.campaign.Run
-@import io.landfall.bot.campaign.RunList
+@import io.landfall.bot.page.campaign.Run
+@import io.landfall.bot.page.campaign.RunList
 @import io.landfall.bot.text.Texts
 @import java.util.Set
 @param Texts texts

@@ -1,5 +1,5 @@
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.internal.verdict.RunVerdict
+@import io.landfall.totals.verdict.RunVerdict
 @param Texts texts
 @param RunVerdict verdict
 <div class="message verdict-line" data-verdict="${verdict.verdict().word()}">

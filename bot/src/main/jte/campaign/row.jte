@@ -1,9 +1,9 @@
-@import io.landfall.bot.campaign.Extremes
-@import io.landfall.bot.campaign.Readings
-@import io.landfall.bot.campaign.Run
+@import io.landfall.bot.page.campaign.Extremes
+@import io.landfall.bot.page.campaign.Readings
+@import io.landfall.bot.page.campaign.Run
 @import io.landfall.bot.report.Reports
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.internal.verdict.RunVerdict
+@import io.landfall.totals.verdict.RunVerdict
 @import io.landfall.contract.text.UntrustedText
 @import java.util.List
 @import java.util.Optional

@@ -1,9 +1,9 @@
-@import io.landfall.bot.campaign.Published
-@import io.landfall.bot.campaign.Readings
-@import io.landfall.bot.campaign.Run
-@import io.landfall.bot.campaign.RunPages
-@import io.landfall.bot.person.Person
-@import io.landfall.bot.picture.RunLimits
+@import io.landfall.bot.page.campaign.Published
+@import io.landfall.bot.page.campaign.Readings
+@import io.landfall.bot.page.campaign.Run
+@import io.landfall.bot.page.campaign.RunPages
+@import io.landfall.bot.state.person.Person
+@import io.landfall.bot.page.picture.RunLimits
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @param Texts texts

@@ -1,5 +1,5 @@
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.internal.verdict.Verdict
+@import io.landfall.totals.verdict.Verdict
 @param Texts texts
 @param Verdict verdict
 <span class="verdict" data-verdict="${verdict.word()}">${texts.said(verdict.inWords())}</span>

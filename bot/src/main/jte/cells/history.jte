@@ -1,4 +1,4 @@
-@import io.landfall.bot.cell.ShownRow
+@import io.landfall.bot.page.cell.ShownRow
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.sheet.RowView
 @param Texts texts

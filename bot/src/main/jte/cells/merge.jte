@@ -1,5 +1,5 @@
 @import io.landfall.bot.text.Texts
-@import io.landfall.engine.preview.SpellingsRequest
+@import io.landfall.drafting.preview.SpellingsRequest
 @import java.util.List
 @param Texts texts
 @param String path

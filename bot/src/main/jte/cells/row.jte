@@ -1,9 +1,9 @@
-@import io.landfall.bot.lookup.Lookups
-@import io.landfall.bot.cell.ShownRow
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.lookup.Lookups
+@import io.landfall.bot.page.cell.ShownRow
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.sheet.RowView
-@import io.landfall.engine.preview.RowRequest
+@import io.landfall.drafting.preview.RowRequest
 @param Texts texts
 @param Person person
 @param Lookups.Lookup<RowRequest.Found> asked

@@ -1,8 +1,8 @@
-@import io.landfall.bot.lookup.Lookups
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.lookup.Lookups
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.Replacement
-@import io.landfall.engine.preview.SpellingsRequest
+@import io.landfall.drafting.preview.SpellingsRequest
 @import java.util.List
 @param Texts texts
 @param Person person

@@ -1,4 +1,4 @@
-@import io.landfall.bot.overview.OverviewTable
+@import io.landfall.bot.page.overview.OverviewTable
 @import io.landfall.bot.text.Texts
 @import java.math.BigDecimal
 @import java.math.MathContext

@@ -1,4 +1,4 @@
-@import io.landfall.bot.overview.Needs
+@import io.landfall.bot.page.overview.Needs
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param Needs needs

@@ -1,5 +1,5 @@
 @import io.landfall.bot.text.Texts
-@import io.landfall.bot.totals.KeptTotals
+@import io.landfall.bot.state.totals.KeptTotals
 @param Texts texts
 @param KeptTotals.Known known
 @if(known.failure().isPresent())

@@ -1,13 +1,13 @@
-@import io.landfall.bot.campaign.RunChoice
-@import io.landfall.bot.file.DigestFiles
-@import io.landfall.bot.overview.Needs
-@import io.landfall.bot.overview.OverviewTable
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.campaign.RunChoice
+@import io.landfall.bot.state.file.DigestFiles
+@import io.landfall.bot.page.overview.Needs
+@import io.landfall.bot.page.overview.OverviewTable
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
-@import io.landfall.bot.totals.KeptTotals
+@import io.landfall.bot.state.totals.KeptTotals
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.internal.upgrade.audit.LateAudit
-@import io.landfall.engine.preview.ZoneRequest
+@import io.landfall.drafting.preview.ZoneRequest
 @import java.util.List
 @import java.util.Optional
 @param Texts texts

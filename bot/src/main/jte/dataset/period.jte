@@ -1,5 +1,5 @@
-@import io.landfall.bot.overview.OverviewTable
-@import io.landfall.bot.schedule.DeliveryGrid.Status
+@import io.landfall.bot.page.overview.OverviewTable
+@import io.landfall.bot.notice.schedule.DeliveryGrid.Status
 @import io.landfall.bot.text.Texts
 @import java.time.LocalDate
 @import java.util.List

@@ -1,8 +1,8 @@
-@import io.landfall.bot.contracts.ContractHistory.Change
-@import io.landfall.bot.contracts.MessagePages
-@import io.landfall.bot.contracts.RuleWords
-@import io.landfall.bot.dataset.Datasets
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.contracts.ContractHistory.Change
+@import io.landfall.bot.page.contracts.MessagePages
+@import io.landfall.bot.page.contracts.RuleWords
+@import io.landfall.bot.state.dataset.Datasets
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.edit.Attributes

@@ -1,7 +1,7 @@
-@import io.landfall.bot.lookup.Lookups
+@import io.landfall.bot.page.lookup.Lookups
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.json.Json
-@import io.landfall.engine.preview.ZoneRequest
+@import io.landfall.drafting.preview.ZoneRequest
 @import java.util.List
 @param Texts texts
 @param Lookups.Lookup<ZoneRequest.Found> asked

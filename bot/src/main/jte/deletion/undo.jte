@@ -1,5 +1,5 @@
-@import io.landfall.bot.dataset.Datasets
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.dataset.Datasets
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import java.time.Instant
 @import java.util.TreeMap

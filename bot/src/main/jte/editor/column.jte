@@ -1,4 +1,4 @@
-@import io.landfall.bot.contracts.EditorForm
+@import io.landfall.bot.page.contracts.EditorForm
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.Attribute
 @import io.landfall.contract.edit.EditWords

@@ -1,4 +1,4 @@
-@import io.landfall.bot.contracts.EditorForm
+@import io.landfall.bot.page.contracts.EditorForm
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.Column
 @import io.landfall.contract.dataset.OverviewColumns

@@ -1,5 +1,5 @@
-@import io.landfall.bot.file.FileView
-@import io.landfall.bot.file.ShownState
+@import io.landfall.bot.state.file.FileView
+@import io.landfall.bot.state.file.ShownState
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.FileHints
 @import io.landfall.contract.layout.Layout

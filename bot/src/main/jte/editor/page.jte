@@ -1,5 +1,5 @@
-@import io.landfall.bot.contracts.EditorForm
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.contracts.EditorForm
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.Column
 @import io.landfall.contract.dataset.DatasetContract

@@ -1,5 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import io.landfall.bot.contracts.EditorForm
+@import io.landfall.bot.page.contracts.EditorForm
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param EditorForm form

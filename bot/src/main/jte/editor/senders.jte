@@ -1,6 +1,6 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import com.fasterxml.jackson.databind.node.JsonNodeFactory
-@import io.landfall.bot.contracts.EditorForm
+@import io.landfall.bot.page.contracts.EditorForm
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.Attribute
 @param Texts texts

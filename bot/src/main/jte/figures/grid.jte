@@ -1,5 +1,5 @@
-@import io.landfall.bot.campaign.Published
-@import io.landfall.bot.figure.FigureGrid
+@import io.landfall.bot.page.campaign.Published
+@import io.landfall.bot.page.figure.FigureGrid
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param Published<FigureGrid> grid

@@ -1,7 +1,7 @@
-@import io.landfall.bot.campaign.Published
-@import io.landfall.bot.figure.FigureGrid
-@import io.landfall.bot.totals.SeenFigures
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.campaign.Published
+@import io.landfall.bot.page.figure.FigureGrid
+@import io.landfall.bot.state.totals.SeenFigures
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @param Texts texts

@@ -1,6 +1,6 @@
-@import io.landfall.bot.form.BuilderView
-@import io.landfall.bot.form.ScheduleFields
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.form.BuilderView
+@import io.landfall.bot.page.form.ScheduleFields
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.form.saved.FormSchedule
 @import io.landfall.contract.form.saved.FormVersion

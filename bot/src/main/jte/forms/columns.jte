@@ -1,8 +1,8 @@
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.form.saved.FormVersion
-@import io.landfall.contract.internal.figure.FormColumns
+@import io.landfall.totals.figure.FormColumns
 @import io.landfall.contract.message.Message
 @import java.util.List
 @param Texts texts

@@ -1,10 +1,10 @@
-@import io.landfall.bot.form.ScheduleFields
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.form.ScheduleFields
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.form.saved.FormArchive
 @import io.landfall.contract.form.saved.FormVersion
-@import io.landfall.contract.internal.figure.FormColumns
+@import io.landfall.totals.figure.FormColumns
 @import java.util.List
 @import java.util.Optional
 @param Texts texts

@@ -1,5 +1,5 @@
-@import io.landfall.bot.form.MarkSheet
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.form.MarkSheet
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import java.util.List

@@ -1,6 +1,6 @@
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.internal.form.FormMistakes
+@import io.landfall.totals.mark.FormMistakes
 @import io.landfall.contract.message.Message
 @import java.util.Optional
 @param Texts texts

@@ -1,12 +1,12 @@
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.report.ReportRequests
 @import io.landfall.bot.report.Reports
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.event.EventData.Document
 @import io.landfall.contract.form.saved.FormVersion
-@import io.landfall.contract.internal.figure.FormColumns
-@import io.landfall.contract.internal.form.FormExample
+@import io.landfall.totals.figure.FormColumns
+@import io.landfall.totals.mark.FormExample
 @import java.util.List
 @import java.util.Optional
 @param Texts texts

@@ -1,5 +1,5 @@
-@import io.landfall.bot.form.PreviewView
-@import io.landfall.bot.form.PlanPreview
+@import io.landfall.bot.page.form.PreviewView
+@import io.landfall.bot.page.form.PlanPreview
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.form.saved.ReportPeriod
 @import io.landfall.contract.form.saved.ReportPlan

@@ -1,6 +1,6 @@
-@import io.landfall.bot.contracts.EditorForm
-@import io.landfall.bot.formula.ShownItems
-@import io.landfall.bot.formula.Vocabulary
+@import io.landfall.bot.page.contracts.EditorForm
+@import io.landfall.bot.page.formula.ShownItems
+@import io.landfall.bot.page.formula.Vocabulary
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.edit.Attribute
 @import io.landfall.contract.internal.recording.Units

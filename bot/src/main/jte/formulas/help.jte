@@ -1,4 +1,4 @@
-@import io.landfall.bot.formula.Vocabulary
+@import io.landfall.bot.page.formula.Vocabulary
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param Vocabulary vocabulary

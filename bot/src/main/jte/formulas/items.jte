@@ -1,6 +1,6 @@
-@import io.landfall.bot.formula.ItemKind
-@import io.landfall.bot.formula.ShownItems
-@import io.landfall.bot.formula.Vocabulary
+@import io.landfall.bot.page.formula.ItemKind
+@import io.landfall.bot.page.formula.ShownItems
+@import io.landfall.bot.page.formula.Vocabulary
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.json.Json
 @import java.util.List

@@ -1,6 +1,6 @@
-@import io.landfall.bot.formula.ShownItems
-@import io.landfall.bot.formula.Vocabulary
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.formula.ShownItems
+@import io.landfall.bot.page.formula.Vocabulary
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @param Texts texts

@@ -1,4 +1,4 @@
-@import io.landfall.bot.formula.ShownPreview
+@import io.landfall.bot.page.formula.ShownPreview
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @param Texts texts

@@ -1,5 +1,5 @@
-@import io.landfall.bot.formula.ItemKind
-@import io.landfall.bot.formula.ShownItems
+@import io.landfall.bot.page.formula.ItemKind
+@import io.landfall.bot.page.formula.ShownItems
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @param Texts texts

@@ -1,8 +1,8 @@
-@import io.landfall.bot.rows.GridColumn
-@import io.landfall.bot.rows.GridView
-@import io.landfall.bot.selection.RowFilter.Operator
-@import io.landfall.bot.selection.RowSelection
-@import io.landfall.bot.selection.RowSelection.Key
+@import io.landfall.bot.page.rows.GridColumn
+@import io.landfall.bot.page.rows.GridView
+@import io.landfall.bot.state.selection.RowFilter.Operator
+@import io.landfall.bot.state.selection.RowSelection
+@import io.landfall.bot.state.selection.RowSelection.Key
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param GridView view

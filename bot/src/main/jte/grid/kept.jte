@@ -1,3 +1,3 @@
-@import io.landfall.bot.selection.RowSelection
+@import io.landfall.bot.state.selection.RowSelection
 @param RowSelection selection
 @for(var kept : selection.parameters())<input type="hidden" name="${kept.getKey()}" value="${kept.getValue()}">@endfor

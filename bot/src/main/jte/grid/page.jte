@@ -1,8 +1,8 @@
-@import io.landfall.bot.person.Person
-@import io.landfall.bot.rows.GridView
-@import io.landfall.bot.rows.RowDownloads
-@import io.landfall.bot.selection.RowSelection
-@import io.landfall.bot.selection.RowSelection.Key
+@import io.landfall.bot.state.person.Person
+@import io.landfall.bot.page.rows.GridView
+@import io.landfall.bot.page.rows.RowDownloads
+@import io.landfall.bot.state.selection.RowSelection
+@import io.landfall.bot.state.selection.RowSelection.Key
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.json.Json
 @import java.util.List

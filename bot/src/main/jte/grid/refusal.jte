@@ -1,4 +1,4 @@
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param Person person
@@ -7,5 +7,5 @@
 @param String reason
 @template.layout(texts = texts, person = person, title = title, content = @`
   @template.dataset.tabs(texts = texts, dataset = dataset, title = title, current = "rows")
-  <p class="message warning" role="alert" data-etag="${io.landfall.bot.rows.GridPages.REFUSED}"><bdi>${reason}</bdi></p>
+  <p class="message warning" role="alert" data-etag="${io.landfall.bot.page.rows.GridPages.REFUSED}"><bdi>${reason}</bdi></p>
 `)

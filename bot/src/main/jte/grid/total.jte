@@ -1,4 +1,4 @@
-@import io.landfall.bot.selection.RowSelection
+@import io.landfall.bot.state.selection.RowSelection
 @import java.util.Optional
 @param String figure
 @param Optional<RowSelection> rows

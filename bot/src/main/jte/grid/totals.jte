@@ -1,4 +1,4 @@
-@import io.landfall.bot.rows.SelectionTotals
+@import io.landfall.bot.page.rows.SelectionTotals
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param String dataset

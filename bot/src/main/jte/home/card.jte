@@ -1,6 +1,6 @@
-@import io.landfall.bot.file.FileView
-@import io.landfall.bot.overview.Card
-@import io.landfall.bot.overview.OverviewTable
+@import io.landfall.bot.state.file.FileView
+@import io.landfall.bot.page.overview.Card
+@import io.landfall.bot.page.overview.OverviewTable
 @import io.landfall.bot.text.Texts
 @import java.util.Optional
 @param Texts texts

@@ -1,6 +1,6 @@
-@import io.landfall.bot.file.FileView
-@import io.landfall.bot.file.ShownState
-@import io.landfall.bot.overview.Needs
+@import io.landfall.bot.state.file.FileView
+@import io.landfall.bot.state.file.ShownState
+@import io.landfall.bot.page.overview.Needs
 @import io.landfall.bot.text.Texts
 @import java.util.Comparator
 @import java.util.List

@@ -1,7 +1,7 @@
-@import io.landfall.bot.file.FileView
-@import io.landfall.bot.file.ShownQuestion
-@import io.landfall.bot.file.ShownState
-@import io.landfall.bot.overview.Needs
+@import io.landfall.bot.state.file.FileView
+@import io.landfall.bot.state.file.ShownQuestion
+@import io.landfall.bot.state.file.ShownState
+@import io.landfall.bot.page.overview.Needs
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.history.FileStatus
 @param Texts texts

@@ -1,9 +1,9 @@
-@import io.landfall.bot.dataset.Datasets
-@import io.landfall.bot.file.DigestFiles
-@import io.landfall.bot.file.FileState
-@import io.landfall.bot.overview.Card
-@import io.landfall.bot.overview.Needs
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.dataset.Datasets
+@import io.landfall.bot.state.file.DigestFiles
+@import io.landfall.bot.state.file.FileState
+@import io.landfall.bot.page.overview.Card
+@import io.landfall.bot.page.overview.Needs
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.command.Role
 @import java.util.List

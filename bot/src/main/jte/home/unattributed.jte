@@ -1,5 +1,5 @@
-@import io.landfall.bot.file.FileView
-@import io.landfall.bot.overview.Needs
+@import io.landfall.bot.state.file.FileView
+@import io.landfall.bot.page.overview.Needs
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param Needs needs

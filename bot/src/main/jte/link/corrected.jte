@@ -1,7 +1,7 @@
-@import io.landfall.bot.cell.ShownRow
+@import io.landfall.bot.page.cell.ShownRow
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.sheet.RowView
-@import io.landfall.engine.preview.CorrectedRowsRequest
+@import io.landfall.drafting.preview.CorrectedRowsRequest
 @import java.util.List
 @param Texts texts
 @param String address

@@ -1,4 +1,4 @@
-@import io.landfall.bot.link.LinkView
+@import io.landfall.bot.page.link.LinkView
 @import io.landfall.bot.text.Texts
 @import io.landfall.bot.upload.SenderInbox
 @param Texts texts

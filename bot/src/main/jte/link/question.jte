@@ -1,5 +1,5 @@
-@import io.landfall.bot.file.ShownQuestion
-@import io.landfall.bot.file.TextColumns
+@import io.landfall.bot.state.file.ShownQuestion
+@import io.landfall.bot.state.file.TextColumns
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.reading.Question
 @param Texts texts

@@ -1,7 +1,7 @@
-@import io.landfall.bot.file.ShownState
-@import io.landfall.bot.file.TextColumns
-@import io.landfall.bot.link.LinkView
-@import io.landfall.bot.receipt.Receipt
+@import io.landfall.bot.state.file.ShownState
+@import io.landfall.bot.state.file.TextColumns
+@import io.landfall.bot.page.link.LinkView
+@import io.landfall.bot.notice.receipt.Receipt
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param TextColumns textColumns

@@ -1,5 +1,5 @@
-@import io.landfall.bot.manual.ManualPage
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.page.manual.ManualPage
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @param Texts texts

@@ -1,6 +1,6 @@
-@import io.landfall.bot.file.ShownQuestion
-@import io.landfall.bot.file.TextColumns
-@import io.landfall.bot.period.PeriodPages
+@import io.landfall.bot.state.file.ShownQuestion
+@import io.landfall.bot.state.file.TextColumns
+@import io.landfall.bot.page.period.PeriodPages
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.internal.history.Version

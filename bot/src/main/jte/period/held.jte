@@ -1,5 +1,5 @@
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.internal.changes.ChangeWords
+@import io.landfall.totals.changes.ChangeWords
 @import io.landfall.contract.internal.history.HeldChange
 @import io.landfall.contract.internal.history.Version
 @param Texts texts

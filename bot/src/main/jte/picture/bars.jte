@@ -1,5 +1,5 @@
-@import io.landfall.bot.picture.BarRows
-@import io.landfall.bot.picture.Totals
+@import io.landfall.bot.page.picture.BarRows
+@import io.landfall.bot.page.picture.Totals
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.message.Message
 @import io.landfall.contract.text.UntrustedText

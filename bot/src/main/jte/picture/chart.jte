@@ -1,7 +1,7 @@
-@import io.landfall.bot.picture.ChartOptions
-@import io.landfall.bot.picture.PictureFrame
+@import io.landfall.bot.page.picture.ChartOptions
+@import io.landfall.bot.page.picture.PictureFrame
 @import io.landfall.bot.text.Texts
-@import io.landfall.bot.totals.Field
+@import io.landfall.bot.state.totals.Field
 @import java.util.List
 @import java.util.Map
 @import java.util.Optional

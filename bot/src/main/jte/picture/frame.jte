@@ -1,4 +1,4 @@
-@import io.landfall.bot.picture.PictureFrame
+@import io.landfall.bot.page.picture.PictureFrame
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @param Texts texts

@@ -1,4 +1,4 @@
-@import io.landfall.bot.picture.ChartOptions
+@import io.landfall.bot.page.picture.ChartOptions
 @import io.landfall.bot.text.Texts
 @import java.util.List
 @import java.util.Map

@@ -1,7 +1,7 @@
-@import io.landfall.bot.totals.Field
-@import io.landfall.bot.picture.BarRows
-@import io.landfall.bot.picture.PictureFrame
-@import io.landfall.bot.picture.Totals
+@import io.landfall.bot.state.totals.Field
+@import io.landfall.bot.page.picture.BarRows
+@import io.landfall.bot.page.picture.PictureFrame
+@import io.landfall.bot.page.picture.Totals
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.message.Message
 @import java.time.YearMonth

@@ -1,5 +1,5 @@
-@import io.landfall.bot.sender.DeliveryTable
-@import io.landfall.bot.sender.DeliveryTable.State
+@import io.landfall.bot.page.sender.DeliveryTable
+@import io.landfall.bot.page.sender.DeliveryTable.State
 @import io.landfall.bot.text.Texts
 @import java.time.LocalDate
 @import java.time.ZoneId

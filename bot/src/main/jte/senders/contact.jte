@@ -1,7 +1,7 @@
-@import io.landfall.bot.contact.Contact
-@import io.landfall.bot.contact.Contacts
+@import io.landfall.bot.state.contact.Contact
+@import io.landfall.bot.state.contact.Contacts
 @import io.landfall.bot.mail.MailFailures
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.dataset.DatasetContract
 @import java.net.URLEncoder

@@ -1,8 +1,8 @@
-@import io.landfall.bot.contact.Contact
+@import io.landfall.bot.state.contact.Contact
 @import io.landfall.bot.mail.MailFailures
-@import io.landfall.bot.person.Person
-@import io.landfall.bot.sender.ContactPages
-@import io.landfall.bot.sender.DeliveryTable
+@import io.landfall.bot.state.person.Person
+@import io.landfall.bot.page.sender.ContactPages
+@import io.landfall.bot.page.sender.DeliveryTable
 @import io.landfall.bot.template.TemplateWorkbook
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.command.Role

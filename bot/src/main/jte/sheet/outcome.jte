@@ -1,4 +1,4 @@
-@import io.landfall.bot.sheet.ShownSheet
+@import io.landfall.bot.page.sheet.ShownSheet
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.json.Json
 @import io.landfall.contract.reading.Question

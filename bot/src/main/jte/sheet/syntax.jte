@@ -1,4 +1,4 @@
-@import io.landfall.bot.sheet.ShownSheet
+@import io.landfall.bot.page.sheet.ShownSheet
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param ShownSheet sheet

@@ -1,6 +1,6 @@
-@import io.landfall.bot.file.StatementWords
+@import io.landfall.bot.state.file.StatementWords
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.internal.check.ShownStatement
+@import io.landfall.totals.statement.ShownStatement
 @import io.landfall.contract.reading.Statement
 @param Texts texts
 @param Statement.Item item

@@ -1,8 +1,8 @@
-@import io.landfall.bot.file.FileState
-@import io.landfall.bot.person.Person
-@import io.landfall.bot.sheet.ShownSheet
+@import io.landfall.bot.state.file.FileState
+@import io.landfall.bot.state.person.Person
+@import io.landfall.bot.page.sheet.ShownSheet
 @import io.landfall.bot.text.Texts
-@import io.landfall.contract.internal.check.ShownStatement
+@import io.landfall.totals.statement.ShownStatement
 @import io.landfall.contract.internal.sheet.ListedLines
 @import io.landfall.contract.message.Message
 @import io.landfall.contract.reading.Statement

@@ -1,9 +1,9 @@
 @import gg.jte.Content
-@import io.landfall.bot.file.FileView
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.file.FileView
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.command.Verb
-@import io.landfall.contract.internal.check.ShownStatement
+@import io.landfall.totals.statement.ShownStatement
 @import io.landfall.contract.reading.Statement
 @import io.landfall.contract.reading.Statement.Kind
 @import java.util.EnumMap

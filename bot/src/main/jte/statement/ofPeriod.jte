@@ -1,8 +1,8 @@
-@import io.landfall.bot.period.PeriodPages
+@import io.landfall.bot.page.period.PeriodPages
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.check.CheckList
-@import io.landfall.contract.internal.check.JoinedStatement
-@import io.landfall.contract.internal.check.ShownStatement
+@import io.landfall.totals.statement.JoinedStatement
+@import io.landfall.totals.statement.ShownStatement
 @import io.landfall.contract.message.Message
 @import io.landfall.contract.reading.Statement.Kind
 @import java.util.Optional

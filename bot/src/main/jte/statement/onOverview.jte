@@ -1,6 +1,6 @@
-@import io.landfall.bot.overview.OverviewTable
+@import io.landfall.bot.page.overview.OverviewTable
 @import io.landfall.bot.text.Texts
-@import io.landfall.bot.totals.SenderTotals
+@import io.landfall.bot.state.totals.SenderTotals
 @import java.net.URLEncoder
 @import java.nio.charset.StandardCharsets
 @param Texts texts

@@ -1,8 +1,8 @@
 @import gg.jte.Content
-@import io.landfall.bot.file.StatementWords
+@import io.landfall.bot.state.file.StatementWords
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.check.CheckList
-@import io.landfall.contract.internal.check.ShownStatement
+@import io.landfall.totals.statement.ShownStatement
 @import io.landfall.contract.reading.Statement
 @import io.landfall.contract.reading.Statement.Kind
 @import java.util.Map

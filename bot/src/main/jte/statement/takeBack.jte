@@ -1,7 +1,7 @@
-@import io.landfall.bot.file.FileState
+@import io.landfall.bot.state.file.FileState
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.internal.check.CheckList
-@import io.landfall.contract.internal.check.ShownStatement
+@import io.landfall.totals.statement.ShownStatement
 @import io.landfall.contract.reading.Statement
 @param Texts texts
 @param FileState file

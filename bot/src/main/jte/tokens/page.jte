@@ -1,6 +1,6 @@
 @import io.landfall.bot.api.Token
 @import io.landfall.bot.api.TokenPage
-@import io.landfall.bot.person.Person
+@import io.landfall.bot.state.person.Person
 @import io.landfall.bot.text.Texts
 @import io.landfall.contract.command.Role
 @import java.util.List

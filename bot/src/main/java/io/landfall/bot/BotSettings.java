@@ -1,8 +1,8 @@
 package io.landfall.bot;
 
+import io.landfall.bot.chat.telegram.TelegramServer;
 import io.landfall.bot.mail.MailAccount;
-import io.landfall.bot.table.RowsDatabase;
-import io.landfall.bot.telegram.TelegramServer;
+import io.landfall.bot.state.table.RowsDatabase;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;

@@ -1,11 +1,11 @@
 package io.landfall.bot;
 
+import io.landfall.bot.chat.telegram.TelegramApi;
+import io.landfall.bot.chat.telegram.TokenRefusedException;
+import io.landfall.bot.chat.telegram.UnreachableException;
 import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.mail.SmtpClient;
 import io.landfall.bot.report.OutboxDocuments;
-import io.landfall.bot.telegram.TelegramApi;
-import io.landfall.bot.telegram.TokenRefusedException;
-import io.landfall.bot.telegram.UnreachableException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Settings;

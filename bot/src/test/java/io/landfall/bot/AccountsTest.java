@@ -10,7 +10,7 @@ import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.preview.EditRequest;
+import io.landfall.drafting.preview.EditRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,15 +2,15 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.internal.verdict.RunVerdict;
-import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.totals.verdict.RunVerdict;
+import io.landfall.totals.verdict.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

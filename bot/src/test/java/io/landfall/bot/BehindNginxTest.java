@@ -3,9 +3,9 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.landfall.bot.web.Download;
-import io.landfall.bot.web.WebFeature;
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.Download;
+import io.landfall.bot.page.server.WebFeature;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.settings.WebAccess;
 import io.landfall.servers.ServerProcess;

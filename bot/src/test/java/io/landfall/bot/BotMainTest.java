@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.database.Database;
+import io.landfall.bot.state.database.Database;
 import io.landfall.chat.ChatServer;
 import io.landfall.servers.ServerProcess;
 import java.io.IOException;

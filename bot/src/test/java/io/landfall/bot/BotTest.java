@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.preview.WorkbookRequest;
-import io.landfall.engine.worker.NoAnswerException;
+import io.landfall.drafting.preview.WorkbookRequest;
+import io.landfall.drafting.worker.NoAnswerException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

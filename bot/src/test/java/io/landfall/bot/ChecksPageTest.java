@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;

@@ -7,7 +7,7 @@ import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
-import io.landfall.contract.internal.figure.FormColumns;
+import io.landfall.totals.figure.FormColumns;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

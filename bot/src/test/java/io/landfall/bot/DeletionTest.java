@@ -3,7 +3,7 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.api.Tokens;
-import io.landfall.bot.deletion.FollowDeletions;
+import io.landfall.bot.page.deletion.FollowDeletions;
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.event.EventData.Command;

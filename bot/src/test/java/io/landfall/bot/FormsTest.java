@@ -2,9 +2,9 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.person.Person;
-import io.landfall.bot.person.Persons;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.person.Person;
+import io.landfall.bot.state.person.Persons;
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.event.EventData;
@@ -16,8 +16,8 @@ import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.hdfs.WebHdfsFiles;
-import io.landfall.contract.internal.form.FormMistakes;
 import io.landfall.contract.message.Message;
+import io.landfall.totals.mark.FormMistakes;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

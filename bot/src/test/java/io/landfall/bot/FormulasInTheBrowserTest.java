@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.Edit;
@@ -16,8 +16,8 @@ import io.landfall.contract.internal.recording.Units;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
-import io.landfall.engine.preview.EditRequest;
-import io.landfall.engine.preview.FormulaRequest;
+import io.landfall.drafting.preview.EditRequest;
+import io.landfall.drafting.preview.FormulaRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,14 +3,14 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.internal.verdict.RunVerdict;
-import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.totals.verdict.RunVerdict;
+import io.landfall.totals.verdict.Verdict;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.bot.PublicPages.Visitor;
-import io.landfall.bot.service.CertificateAlarm;
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.notice.service.CertificateAlarm;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.event.EventData.ServiceChanged;
 import io.landfall.contract.event.StageEvent;

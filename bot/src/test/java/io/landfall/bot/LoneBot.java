@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.landfall.bot.database.Database;
+import io.landfall.bot.chat.outgoing.FakeMessenger;
+import io.landfall.bot.chat.outgoing.SendMessages;
+import io.landfall.bot.chat.telegram.TelegramServer;
 import io.landfall.bot.mail.MailAccount;
-import io.landfall.bot.outgoing.FakeMessenger;
-import io.landfall.bot.outgoing.SendMessages;
-import io.landfall.bot.table.RowsDatabase;
-import io.landfall.bot.telegram.TelegramServer;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.table.RowsDatabase;
 import io.landfall.bot.worker.BackgroundWorker;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;

@@ -2,10 +2,10 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.mail.MailFailures;
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.table.RowsDatabase;
+import io.landfall.bot.state.table.RowsDatabase;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.text.Sha256;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.manual.ManualPages;
+import io.landfall.bot.page.manual.ManualPages;
 import io.landfall.chat.Browser;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

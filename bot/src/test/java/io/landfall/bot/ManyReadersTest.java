@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.contract.layout.FileRef;
 import java.io.IOException;
 import java.net.URI;
@@ -36,7 +36,7 @@ class ManyReadersTest {
             select (select sum(seq_tup_read) from pg_stat_user_tables where relid = 'landed_file'::regclass)
               + (select sum(idx_tup_read) from pg_stat_user_indexes where relid = 'landed_file'::regclass)""";
 
-    /** Adds files in forty datasets and all states, in the lists that {@link io.landfall.bot.file.FileGroup} defines. */
+    /** Adds files in forty datasets and all states, in the lists that {@link io.landfall.bot.state.file.FileGroup} defines. */
     private static final List<String> MANY_FILES = List.of(
             """
             insert into landed_file (file_key, file_id, dataset, name, stage, finished_at, rows_read, rows_stored,

@@ -1,8 +1,8 @@
 package io.landfall.bot;
 
 import io.landfall.bot.mail.MailAccount;
-import io.landfall.bot.table.RowsDatabase;
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
+import io.landfall.bot.state.table.RowsDatabase;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.Command;
@@ -89,7 +89,8 @@ final class Offices implements AutoCloseable {
         if (!lone.database.inTransaction(
                 transaction -> transaction.exists("select 1 from pg_tables where tablename = 'climate_daily'"))) {
             for (String script : List.of("schema.sql", "names.sql", "versions.sql")) {
-                sql(Files.readString(Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", script)));
+                sql(Files.readString(
+                        Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", script)));
             }
             sql(
                     "create table landfall.climate_daily (day date, amount float8, _file integer, _row bigint); insert into landfall.tables values ('climate_daily', 'climate-daily')");

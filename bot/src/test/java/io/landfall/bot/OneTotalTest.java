@@ -2,9 +2,9 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.state.totals.FileTotals;
+import io.landfall.bot.state.totals.KeptFileTotals;
 import io.landfall.bot.text.Texts;
-import io.landfall.bot.totals.FileTotals;
-import io.landfall.bot.totals.KeptFileTotals;
 import io.landfall.chat.Browser;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Change;

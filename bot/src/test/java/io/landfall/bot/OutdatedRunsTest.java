@@ -2,17 +2,17 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.recording.RunDate;
-import io.landfall.contract.internal.total.Outdating;
-import io.landfall.contract.internal.total.ReportBasis;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.totals.report.Outdating;
+import io.landfall.totals.report.ReportBasis;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.outgoing.FakeMessenger;
+import io.landfall.bot.chat.outgoing.FakeMessenger;
 import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.layout.FileRef;

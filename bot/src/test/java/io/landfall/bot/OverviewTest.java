@@ -10,7 +10,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.ExcusedPeriods;
-import io.landfall.engine.preview.ZoneRequest;
+import io.landfall.drafting.preview.ZoneRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

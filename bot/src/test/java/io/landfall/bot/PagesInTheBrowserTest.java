@@ -2,11 +2,11 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.contracts.MessagePages;
-import io.landfall.bot.person.Person;
-import io.landfall.bot.web.Pages;
-import io.landfall.bot.web.WebFeature;
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.contracts.MessagePages;
+import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.WebFeature;
+import io.landfall.bot.page.server.WebServer;
+import io.landfall.bot.state.person.Person;
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.dataset.ContractReader;
@@ -23,7 +23,7 @@ import io.landfall.contract.source.TopicSource;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.store.ProposedContract.Question;
-import io.landfall.engine.preview.RejectsRequest;
+import io.landfall.drafting.preview.RejectsRequest;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

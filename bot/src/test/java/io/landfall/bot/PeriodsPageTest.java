@@ -2,10 +2,10 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.command.CommandCall;
+import io.landfall.bot.chat.command.CommandCall;
 import io.landfall.bot.control.PendingCommand;
-import io.landfall.bot.person.Person;
-import io.landfall.bot.schedule.PeriodReports;
+import io.landfall.bot.notice.schedule.PeriodReports;
+import io.landfall.bot.state.person.Person;
 import io.landfall.bot.text.Texts;
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Argument;

@@ -1,6 +1,6 @@
 package io.landfall.bot;
 
-import io.landfall.bot.database.Database;
+import io.landfall.bot.state.database.Database;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -83,7 +83,8 @@ final class PictureRows {
     /** The file of the sensors is not listed yet. */
     static void writeRows(Database database) throws IOException {
         for (String name : List.of("schema.sql", "names.sql")) {
-            String sql = Files.readString(Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", name));
+            String sql = Files.readString(
+                    Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", name));
             database.change(transaction -> transaction.update(sql));
         }
         database.change(transaction -> transaction.update(

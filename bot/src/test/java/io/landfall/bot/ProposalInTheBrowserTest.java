@@ -6,7 +6,7 @@ import static io.landfall.bot.EditorInTheBrowserTest.editor;
 import static io.landfall.bot.EditorInTheBrowserTest.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
@@ -25,7 +25,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.store.ProposedContract;
-import io.landfall.engine.preview.ProposalRequest;
+import io.landfall.drafting.preview.ProposalRequest;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

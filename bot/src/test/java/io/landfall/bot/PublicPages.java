@@ -2,8 +2,8 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.table.RowsDatabase;
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
+import io.landfall.bot.state.table.RowsDatabase;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;

@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
@@ -18,7 +18,7 @@ import io.landfall.contract.ledger.RejectOverview.Value;
 import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.ledger.RowPlace;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.preview.RejectsRequest;
+import io.landfall.drafting.preview.RejectsRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

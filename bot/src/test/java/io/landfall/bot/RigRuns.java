@@ -7,9 +7,6 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.verdict.ResultTable;
-import io.landfall.contract.internal.verdict.RunVerdict;
-import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -18,6 +15,9 @@ import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
+import io.landfall.totals.verdict.ResultTable;
+import io.landfall.totals.verdict.RunVerdict;
+import io.landfall.totals.verdict.Verdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,7 +76,8 @@ final class RigRuns {
         this.lone = lone;
         this.history = lone.job.history("rig");
         for (String name : List.of("schema.sql", "names.sql")) {
-            sql(Files.readString(Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", name)));
+            sql(Files.readString(
+                    Path.of("../connectors/publish/src/main/resources/io/landfall/publish/postgres", name)));
         }
         sql(TABLES.formatted(ResultTable.LIMITS.columns(), ResultTable.EXCEEDANCES.columns())
                 .replace("STRING", "text")

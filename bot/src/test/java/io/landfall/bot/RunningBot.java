@@ -1,13 +1,13 @@
 package io.landfall.bot;
 
-import io.landfall.bot.database.Database;
+import io.landfall.bot.chat.telegram.PollUpdates;
+import io.landfall.bot.chat.telegram.TelegramApi;
+import io.landfall.bot.chat.telegram.TelegramServer;
 import io.landfall.bot.mail.MailAccount;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.bot.report.OutboxDocuments;
-import io.landfall.bot.table.RowsDatabase;
-import io.landfall.bot.telegram.PollUpdates;
-import io.landfall.bot.telegram.TelegramApi;
-import io.landfall.bot.telegram.TelegramServer;
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.table.RowsDatabase;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.settings.Settings;

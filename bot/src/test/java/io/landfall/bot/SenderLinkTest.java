@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.text.Texts;
 import io.landfall.bot.upload.FreeSpace;
 import io.landfall.bot.upload.InboxFolder;

@@ -6,7 +6,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.preview.SeriesRequest;
+import io.landfall.drafting.preview.SeriesRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

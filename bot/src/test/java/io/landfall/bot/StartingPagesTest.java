@@ -2,8 +2,8 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.Pages;
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.WebServer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

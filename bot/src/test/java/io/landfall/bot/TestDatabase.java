@@ -1,7 +1,7 @@
 package io.landfall.bot;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.database.MigratedDatabase;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.database.MigratedDatabase;
 import io.landfall.publish.server.PostgresServer;
 import io.landfall.servers.ServerProcess;
 import java.io.IOException;

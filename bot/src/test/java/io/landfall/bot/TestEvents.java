@@ -1,7 +1,7 @@
 package io.landfall.bot;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.event.DeploymentStep;
@@ -9,12 +9,12 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.ArrivalState;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.internal.verdict.RunVerdict;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.RejectedLine;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
+import io.landfall.totals.verdict.RunVerdict;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;

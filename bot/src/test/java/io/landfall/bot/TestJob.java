@@ -1,6 +1,6 @@
 package io.landfall.bot;
 
-import io.landfall.bot.file.FileState;
+import io.landfall.bot.state.file.FileState;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.Change;

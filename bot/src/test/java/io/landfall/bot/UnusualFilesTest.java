@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;

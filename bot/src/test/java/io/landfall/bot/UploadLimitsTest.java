@@ -3,8 +3,8 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.PublicPages.Visitor;
-import io.landfall.bot.web.WebFeature;
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebFeature;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.contract.settings.WebAccess;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.telegram.FileSource;
+import io.landfall.bot.chat.telegram.FileSource;
 import io.landfall.chat.Browser;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

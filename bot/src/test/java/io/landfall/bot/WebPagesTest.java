@@ -2,7 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.web.WebServer;
+import io.landfall.bot.page.server.WebServer;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
@@ -22,10 +22,10 @@ import io.landfall.contract.reading.Syntax;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.contract.store.ContractSet;
-import io.landfall.engine.preview.EditRequest;
-import io.landfall.engine.preview.RejectsRequest;
-import io.landfall.engine.preview.WorkbookRequest;
-import io.landfall.engine.worker.NoAnswerException;
+import io.landfall.drafting.preview.EditRequest;
+import io.landfall.drafting.preview.RejectsRequest;
+import io.landfall.drafting.preview.WorkbookRequest;
+import io.landfall.drafting.worker.NoAnswerException;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -180,7 +180,7 @@ public final class CommandTree {
 
     /** Without the engine on the class path, only the job checks SQL. */
     private int checkIfPossible() throws IOException {
-        if (local == null || CommandTree.class.getResource("/io/landfall/engine/sql/SqlCheck.class") == null) {
+        if (local == null || CommandTree.class.getResource("/io/landfall/rows/sql/SqlCheck.class") == null) {
             return 0;
         }
         return new CheckCommand(local.tools()).reportMistakes();

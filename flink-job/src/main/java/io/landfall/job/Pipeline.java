@@ -1,8 +1,6 @@
 package io.landfall.job;
 
 import io.landfall.contract.event.StageEvent;
-import io.landfall.engine.parsing.SliceBatch;
-import io.landfall.engine.validation.TypedBatch;
 import io.landfall.job.arrival.ArrivalNotice;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.config.JobContracts;
@@ -20,6 +18,8 @@ import io.landfall.job.storage.SplitDone;
 import io.landfall.job.storage.StoreRows;
 import io.landfall.job.upgrade.audit.AuditInBackground;
 import io.landfall.job.validation.ValidateRows;
+import io.landfall.rows.batch.TypedBatch;
+import io.landfall.rows.parsing.SliceBatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.typeinfo.Types;

@@ -14,7 +14,7 @@ import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.landfall.job;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.store.ApplyContracts;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

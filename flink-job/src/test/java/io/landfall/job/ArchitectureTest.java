@@ -35,7 +35,7 @@ class ArchitectureTest {
     void theLedgerSeesNoStageAfterLanding() {
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + "ledger")
+                .resideInAPackage(ROOT + "ledger..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(stagesAfter(STAGES.indexOf("landing")))

@@ -7,7 +7,7 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.correction.ExportRejects;
+import io.landfall.rows.correction.ExportRejects;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

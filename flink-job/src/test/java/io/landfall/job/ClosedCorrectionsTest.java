@@ -7,7 +7,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.history.Step;
+import io.landfall.history.decision.Step;
 import io.landfall.job.ledger.Commits;
 import java.nio.file.Path;
 import java.time.Instant;

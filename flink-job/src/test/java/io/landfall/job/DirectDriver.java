@@ -3,7 +3,6 @@ package io.landfall.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.event.StageEvent;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.ArrivalNotice;
 import io.landfall.job.arrival.DirectInbox;
 import io.landfall.job.config.JobContracts;
@@ -16,6 +15,7 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.claim.Landing;
 import io.landfall.job.landing.unit.LandClaims;
+import io.landfall.rows.hdfs.Hdfs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.landfall.job;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.InboxSource;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.parsing.RawSource;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

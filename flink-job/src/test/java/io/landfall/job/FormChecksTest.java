@@ -3,8 +3,8 @@ package io.landfall.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.history.Version;
-import io.landfall.engine.check.FormChecks;
 import io.landfall.job.landing.generation.FileHistory;
+import io.landfall.reading.check.FormChecks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package io.landfall.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.InboxSource;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.StateNames;
 import io.landfall.job.parsing.RawSource;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

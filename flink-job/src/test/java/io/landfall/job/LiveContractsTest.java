@@ -20,7 +20,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.contract.store.ProposedContract.Question;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -14,14 +14,21 @@ import org.junit.jupiter.api.Test;
 class QuestionsArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.landfall.contract", "io.landfall.engine", "io.landfall.job");
+            .importPackages(
+                    "io.landfall.contract",
+                    "io.landfall.totals",
+                    "io.landfall.reading",
+                    "io.landfall.rows",
+                    "io.landfall.history",
+                    "io.landfall.drafting",
+                    "io.landfall.job");
 
     /** The others are in the module contract, because programs without the engine need their ids. */
     @Test
     void onlyTheCatalogueMakesQuestions() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.landfall.engine.question")
+                .resideOutsideOfPackage("io.landfall.reading.question")
                 .and()
                 .haveNameNotMatching("io.landfall.contract.*\\.(Question|Choices|CodeQuestion|Doubt|Unusual)")
                 .should()

@@ -3,9 +3,9 @@ package io.landfall.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.json.Json;
-import io.landfall.engine.preview.SeriesRequest;
-import io.landfall.engine.preview.SeriesRequest.Answer;
-import io.landfall.engine.preview.StoredFiles;
+import io.landfall.drafting.preview.SeriesRequest;
+import io.landfall.drafting.preview.SeriesRequest.Answer;
+import io.landfall.drafting.preview.StoredFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

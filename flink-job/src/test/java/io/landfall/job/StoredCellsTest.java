@@ -2,16 +2,16 @@ package io.landfall.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.internal.changes.CorrectedCells;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.sheet.RowView;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.engine.cell.AlikeTexts;
-import io.landfall.engine.preview.CorrectedRowsRequest;
-import io.landfall.engine.preview.RowRequest;
-import io.landfall.engine.preview.SpellingsRequest;
-import io.landfall.engine.preview.StoredFiles;
+import io.landfall.drafting.preview.CorrectedRowsRequest;
+import io.landfall.drafting.preview.RowRequest;
+import io.landfall.drafting.preview.SpellingsRequest;
+import io.landfall.drafting.preview.StoredFiles;
+import io.landfall.rows.cell.AlikeTexts;
+import io.landfall.totals.changes.CorrectedCells;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

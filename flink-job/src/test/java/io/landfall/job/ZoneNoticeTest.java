@@ -3,9 +3,9 @@ package io.landfall.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.json.Json;
-import io.landfall.engine.preview.StoredFiles;
-import io.landfall.engine.preview.ZoneRequest;
-import io.landfall.engine.preview.ZoneRequest.Notice;
+import io.landfall.drafting.preview.StoredFiles;
+import io.landfall.drafting.preview.ZoneRequest;
+import io.landfall.drafting.preview.ZoneRequest.Notice;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

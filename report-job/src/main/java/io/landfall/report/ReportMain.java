@@ -10,7 +10,7 @@ import io.landfall.report.job.ReportOutcome;
 import io.landfall.report.job.ReportOutcome.Ready;
 import io.landfall.report.job.ReportOutcome.Refused;
 import io.landfall.report.job.ReportScope;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
 import io.landfall.report.spark.SharedSparkSession;
 import java.io.IOException;
 import java.io.PrintWriter;

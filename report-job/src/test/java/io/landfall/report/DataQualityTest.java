@@ -11,7 +11,7 @@ import io.landfall.report.job.ReportOutcome;
 import io.landfall.report.job.ReportOutcome.Ready;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.outbox.Outbox;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -10,7 +10,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.report.job.ReportJob;
 import io.landfall.report.job.ReportOutcome;
 import io.landfall.report.job.ReportScope;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
 import io.landfall.report.spark.TestSpark;
 import java.io.IOException;
 import java.nio.file.Path;

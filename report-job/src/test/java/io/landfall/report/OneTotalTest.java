@@ -13,7 +13,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.report.job.ReportOutcome;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.plan.PlanForm;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
 import io.landfall.report.spark.TestSpark;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

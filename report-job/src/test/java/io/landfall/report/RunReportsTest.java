@@ -3,13 +3,13 @@ package io.landfall.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.recording.RunDate;
-import io.landfall.contract.internal.verdict.ResultTable;
-import io.landfall.contract.internal.verdict.RunVerdict;
-import io.landfall.contract.internal.verdict.Verdict;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.report.job.ReportScope;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
+import io.landfall.totals.verdict.ResultTable;
+import io.landfall.totals.verdict.RunVerdict;
+import io.landfall.totals.verdict.Verdict;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

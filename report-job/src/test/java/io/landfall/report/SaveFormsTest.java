@@ -22,7 +22,7 @@ import io.landfall.contract.store.ContractSet;
 import io.landfall.report.job.ReportOutcome;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.ledger.HadoopFiles;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
 import io.landfall.report.spark.TestSpark;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -17,7 +17,7 @@ import io.landfall.report.job.ReportJob;
 import io.landfall.report.job.ReportScope;
 import io.landfall.report.outbox.Outbox;
 import io.landfall.report.pdf.LibreOffice;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
 import io.landfall.report.spark.SharedSparkSession;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,10 +2,10 @@ package io.landfall.bot.api;
 
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
-import io.landfall.bot.rows.RowDownloads;
-import io.landfall.bot.selection.RowSelection;
-import io.landfall.bot.web.Pages;
-import io.landfall.bot.web.WebFeature;
+import io.landfall.bot.page.rows.RowDownloads;
+import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.WebFeature;
+import io.landfall.bot.state.selection.RowSelection;
 import io.landfall.contract.command.Role;
 import java.util.List;
 import java.util.Objects;

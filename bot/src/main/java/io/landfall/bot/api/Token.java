@@ -1,6 +1,6 @@
 package io.landfall.bot.api;
 
-import io.landfall.bot.person.Person;
+import io.landfall.bot.state.person.Person;
 import io.landfall.contract.command.Role;
 import java.time.Instant;
 import java.util.Optional;

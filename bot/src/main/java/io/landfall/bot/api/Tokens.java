@@ -1,9 +1,9 @@
 package io.landfall.bot.api;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.person.Person;
-import io.landfall.bot.person.Persons;
-import io.landfall.bot.web.Visitors;
+import io.landfall.bot.page.server.Visitors;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.person.Person;
+import io.landfall.bot.state.person.Persons;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.text.SecretCode;
 import java.sql.ResultSet;

@@ -1,8 +1,8 @@
 package io.landfall.bot.api;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.file.FileState;
-import io.landfall.bot.file.Verdict;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.file.FileState;
+import io.landfall.bot.state.file.Verdict;
 import io.landfall.contract.internal.history.FileStatus;
 import java.sql.ResultSet;
 import java.sql.SQLException;

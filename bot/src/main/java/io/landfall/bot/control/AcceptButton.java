@@ -1,10 +1,10 @@
 package io.landfall.bot.control;
 
-import io.landfall.bot.command.ButtonAction;
-import io.landfall.bot.command.ButtonCall;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.outgoing.Button;
-import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.chat.command.ButtonAction;
+import io.landfall.bot.chat.command.ButtonCall;
+import io.landfall.bot.chat.outgoing.Button;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.answer.ProposalQuestion;

@@ -1,7 +1,7 @@
 package io.landfall.bot.control;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.event.EventReaction;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.event.EventReaction;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;

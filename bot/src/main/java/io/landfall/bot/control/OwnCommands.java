@@ -1,8 +1,8 @@
 package io.landfall.bot.control;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.event.EventReaction;
-import io.landfall.bot.outgoing.OutgoingEvents;
+import io.landfall.bot.chat.outgoing.OutgoingEvents;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.event.EventReaction;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData;

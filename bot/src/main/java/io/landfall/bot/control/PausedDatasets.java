@@ -1,7 +1,7 @@
 package io.landfall.bot.control;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Datasets;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.landfall.bot.control;
 
-import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.chat.outgoing.Content;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData.Outcome;

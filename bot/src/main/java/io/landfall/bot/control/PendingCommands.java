@@ -1,15 +1,15 @@
 package io.landfall.bot.control;
 
-import io.landfall.bot.command.ButtonCall;
-import io.landfall.bot.command.CommandCall;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.outgoing.MessageRequest;
-import io.landfall.bot.outgoing.OutgoingEvents;
-import io.landfall.bot.outgoing.OutgoingMessages;
-import io.landfall.bot.person.CommandRecords;
-import io.landfall.bot.person.Lookups;
-import io.landfall.bot.person.NeededRole;
+import io.landfall.bot.chat.command.ButtonCall;
+import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.outgoing.MessageRequest;
+import io.landfall.bot.chat.outgoing.OutgoingEvents;
+import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.person.CommandRecords;
+import io.landfall.bot.state.person.Lookups;
+import io.landfall.bot.state.person.NeededRole;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.answer.ProposalQuestion;
 import io.landfall.contract.command.Argument;

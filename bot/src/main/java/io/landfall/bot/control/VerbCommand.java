@@ -1,11 +1,11 @@
 package io.landfall.bot.control;
 
-import io.landfall.bot.command.BotCommand;
-import io.landfall.bot.command.CommandCall;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.name.FileIds;
-import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.chat.command.BotCommand;
+import io.landfall.bot.chat.command.CommandCall;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.bot.state.name.FileIds;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Role;

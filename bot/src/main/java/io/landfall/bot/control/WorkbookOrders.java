@@ -1,13 +1,13 @@
 package io.landfall.bot.control;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.database.Transaction;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.preview.WorkbookRequest;
-import io.landfall.engine.worker.NoAnswerException;
-import io.landfall.engine.worker.Worker;
+import io.landfall.drafting.preview.WorkbookRequest;
+import io.landfall.drafting.worker.NoAnswerException;
+import io.landfall.drafting.worker.Worker;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

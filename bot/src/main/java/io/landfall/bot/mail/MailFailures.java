@@ -1,9 +1,9 @@
 package io.landfall.bot.mail;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.outgoing.Chats;
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.chat.outgoing.Chats;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.text.UntrustedText;

@@ -1,6 +1,6 @@
 package io.landfall.bot.mail;
 
-import io.landfall.bot.database.Transaction;
+import io.landfall.bot.state.database.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

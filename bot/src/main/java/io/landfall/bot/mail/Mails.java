@@ -1,10 +1,10 @@
 package io.landfall.bot.mail;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.outgoing.Chats;
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.telegram.DocumentSource;
+import io.landfall.bot.chat.outgoing.Chats;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.telegram.DocumentSource;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.worker.Signal;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerFiles;

@@ -1,8 +1,8 @@
 package io.landfall.bot.mail;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.telegram.UndeliverableException;
+import io.landfall.bot.chat.telegram.UndeliverableException;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.worker.Backoff;
 import jakarta.mail.MessagingException;
 import java.io.IOException;

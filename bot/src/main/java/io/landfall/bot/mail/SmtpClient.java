@@ -1,8 +1,8 @@
 package io.landfall.bot.mail;
 
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.telegram.DocumentSource;
-import io.landfall.bot.telegram.UndeliverableException;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.telegram.DocumentSource;
+import io.landfall.bot.chat.telegram.UndeliverableException;
 import io.landfall.contract.ledger.LedgerFiles;
 import jakarta.activation.DataHandler;
 import jakarta.mail.Message;

@@ -1,7 +1,7 @@
 package io.landfall.bot.mail;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.json.Json;

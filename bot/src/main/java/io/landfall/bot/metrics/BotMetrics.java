@@ -1,10 +1,10 @@
 package io.landfall.bot.metrics;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.outgoing.DeliveryResult;
-import io.landfall.bot.outgoing.Messenger;
-import io.landfall.bot.outgoing.OutgoingMessages;
-import io.landfall.bot.schedule.MissingFiles;
+import io.landfall.bot.chat.outgoing.DeliveryResult;
+import io.landfall.bot.chat.outgoing.Messenger;
+import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.notice.schedule.MissingFiles;
+import io.landfall.bot.state.database.Database;
 import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.time.Duration;

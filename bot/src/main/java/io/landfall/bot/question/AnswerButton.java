@@ -1,15 +1,15 @@
 package io.landfall.bot.question;
 
-import io.landfall.bot.command.ButtonAction;
-import io.landfall.bot.command.ButtonCall;
+import io.landfall.bot.chat.command.ButtonAction;
+import io.landfall.bot.chat.command.ButtonCall;
+import io.landfall.bot.chat.outgoing.Button;
 import io.landfall.bot.control.PendingCommand;
 import io.landfall.bot.control.PendingCommands;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.file.FileAddress;
-import io.landfall.bot.file.FileState;
-import io.landfall.bot.file.FileStates;
-import io.landfall.bot.file.ShownQuestion;
-import io.landfall.bot.outgoing.Button;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.file.FileAddress;
+import io.landfall.bot.state.file.FileState;
+import io.landfall.bot.state.file.FileStates;
+import io.landfall.bot.state.file.ShownQuestion;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;

@@ -1,14 +1,14 @@
 package io.landfall.bot.question;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.file.FileState;
-import io.landfall.bot.file.FileStates;
-import io.landfall.bot.file.ShownQuestion;
-import io.landfall.bot.outgoing.Chats;
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.outgoing.OutgoingMessages;
-import io.landfall.bot.person.Person;
+import io.landfall.bot.chat.outgoing.Chats;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.bot.state.file.FileState;
+import io.landfall.bot.state.file.FileStates;
+import io.landfall.bot.state.file.ShownQuestion;
+import io.landfall.bot.state.person.Person;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.layout.FileRef;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.landfall.bot.question;
 
-import io.landfall.bot.file.ShownQuestion;
-import io.landfall.bot.outgoing.Button;
-import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.chat.outgoing.Button;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.state.file.ShownQuestion;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.answer.Preview;

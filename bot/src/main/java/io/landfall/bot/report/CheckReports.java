@@ -1,17 +1,17 @@
 package io.landfall.bot.report;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.dataset.Histories;
-import io.landfall.bot.web.PageChanges;
+import io.landfall.bot.page.server.PageChanges;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.bot.state.dataset.Histories;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.History;
-import io.landfall.contract.internal.total.Outdating;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerFiles;
+import io.landfall.totals.report.Outdating;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

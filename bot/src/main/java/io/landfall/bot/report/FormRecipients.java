@@ -1,9 +1,9 @@
 package io.landfall.bot.report;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.person.Persons;
-import io.landfall.bot.web.WebCommands;
+import io.landfall.bot.page.server.WebCommands;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.bot.state.person.Persons;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.form.saved.FormSchedule;

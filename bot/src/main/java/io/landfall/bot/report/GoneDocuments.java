@@ -1,8 +1,8 @@
 package io.landfall.bot.report;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.telegram.UndeliverableException;
-import io.landfall.bot.web.PageChanges;
+import io.landfall.bot.chat.telegram.UndeliverableException;
+import io.landfall.bot.page.server.PageChanges;
+import io.landfall.bot.state.database.Database;
 import io.landfall.contract.event.EventData.Document;
 import io.landfall.contract.internal.cloud.CloudFolder;
 import java.io.IOException;

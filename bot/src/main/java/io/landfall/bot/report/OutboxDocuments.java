@@ -1,11 +1,11 @@
 package io.landfall.bot.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.landfall.bot.outgoing.Content;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.telegram.DocumentSource;
+import io.landfall.bot.chat.telegram.UndeliverableException;
 import io.landfall.bot.report.figure.Figures;
 import io.landfall.bot.report.figure.WorkbookFigures;
-import io.landfall.bot.telegram.DocumentSource;
-import io.landfall.bot.telegram.UndeliverableException;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.internal.cloud.CloudFolder;
 import io.landfall.contract.json.Json;

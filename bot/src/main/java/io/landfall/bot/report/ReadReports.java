@@ -1,13 +1,13 @@
 package io.landfall.bot.report;
 
-import io.landfall.bot.database.Database;
+import io.landfall.bot.chat.telegram.UndeliverableException;
+import io.landfall.bot.page.server.PageChanges;
 import io.landfall.bot.report.figure.Figures;
-import io.landfall.bot.telegram.UndeliverableException;
-import io.landfall.bot.web.PageChanges;
+import io.landfall.bot.state.database.Database;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.event.EventData.ReportReady;
-import io.landfall.contract.internal.total.ReportBasis;
 import io.landfall.contract.json.Json;
+import io.landfall.totals.report.ReportBasis;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.landfall.bot.report;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.outgoing.DeliveryReaction;
-import io.landfall.bot.outgoing.MessageRequest;
-import io.landfall.bot.outgoing.OutgoingEvents;
-import io.landfall.bot.outgoing.OutgoingMessage;
-import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.outgoing.DeliveryReaction;
+import io.landfall.bot.chat.outgoing.MessageRequest;
+import io.landfall.bot.chat.outgoing.OutgoingEvents;
+import io.landfall.bot.chat.outgoing.OutgoingMessage;
+import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;

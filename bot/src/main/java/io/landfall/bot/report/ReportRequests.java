@@ -1,6 +1,6 @@
 package io.landfall.bot.report;
 
-import io.landfall.bot.database.Transaction;
+import io.landfall.bot.state.database.Transaction;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;

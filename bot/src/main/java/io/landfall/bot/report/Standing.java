@@ -2,7 +2,7 @@ package io.landfall.bot.report;
 
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
-import io.landfall.contract.internal.total.Outdating;
+import io.landfall.totals.report.Outdating;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

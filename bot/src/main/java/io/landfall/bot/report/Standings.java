@@ -1,13 +1,13 @@
 package io.landfall.bot.report;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Histories;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Histories;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.event.EventData.ReportReady;
-import io.landfall.contract.internal.total.OtherRows;
-import io.landfall.contract.internal.total.Outdating;
-import io.landfall.contract.internal.total.PeriodCommands;
+import io.landfall.totals.report.OtherRows;
+import io.landfall.totals.report.Outdating;
+import io.landfall.totals.report.PeriodCommands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

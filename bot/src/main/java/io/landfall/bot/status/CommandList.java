@@ -1,8 +1,8 @@
 package io.landfall.bot.status;
 
 import io.javalin.http.Context;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.person.CommandRecords;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.person.CommandRecords;
 import io.landfall.contract.text.UntrustedText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,13 +1,13 @@
 package io.landfall.bot.status;
 
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.person.Person;
-import io.landfall.bot.schedule.DeliveryGrid;
-import io.landfall.bot.schedule.MissingFiles;
+import io.landfall.bot.notice.schedule.DeliveryGrid;
+import io.landfall.bot.notice.schedule.MissingFiles;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.bot.state.person.Person;
+import io.landfall.bot.state.totals.KeptTotals;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
-import io.landfall.bot.totals.KeptTotals;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.internal.total.TotalRules;

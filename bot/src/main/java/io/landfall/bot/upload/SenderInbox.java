@@ -1,9 +1,9 @@
 package io.landfall.bot.upload;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.name.FileIds;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.bot.state.name.FileIds;
 import io.landfall.bot.upload.RefusedUploadException.Reason;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.CompanionNames;

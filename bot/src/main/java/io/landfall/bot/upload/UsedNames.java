@@ -1,6 +1,6 @@
 package io.landfall.bot.upload;
 
-import io.landfall.bot.dataset.Histories;
+import io.landfall.bot.state.dataset.Histories;
 import io.landfall.bot.upload.SenderInbox.SameName;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.layout.CorrectionName;

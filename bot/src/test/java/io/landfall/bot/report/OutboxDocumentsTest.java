@@ -3,8 +3,8 @@ package io.landfall.bot.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.telegram.UndeliverableException;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.telegram.UndeliverableException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.landfall.bot.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.bot.sheet.ShownSheet;
+import io.landfall.bot.page.sheet.ShownSheet;
 import io.landfall.contract.internal.sheet.SheetView;
 import io.landfall.contract.internal.sheet.SheetView.Style;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.landfall.cli.combine;
 
-import io.landfall.contract.internal.table.RowWriter;
-import io.landfall.engine.storage.JoinedColumn;
+import io.landfall.rows.export.JoinedColumn;
+import io.landfall.totals.table.RowWriter;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

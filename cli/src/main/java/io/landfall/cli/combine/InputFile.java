@@ -1,7 +1,7 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.trial.ContractTrial.SourceFile;
+import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import java.util.Optional;
 
 /**

@@ -1,15 +1,15 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.check.JoinedStatement;
-import io.landfall.contract.internal.check.StatedFiles;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import io.landfall.contract.reading.Statement;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.storage.CountingFile;
-import io.landfall.engine.view.LeftOutLines;
+import io.landfall.drafting.view.LeftOutLines;
 import io.landfall.format.record.Row;
+import io.landfall.rows.export.CountingFile;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.totals.statement.JoinedStatement;
+import io.landfall.totals.statement.StatedFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.landfall.cli.combine;
 
-import io.landfall.contract.internal.check.JoinedStatement;
-import io.landfall.contract.internal.check.ShownStatement;
-import io.landfall.contract.internal.table.Heading;
-import io.landfall.contract.internal.table.RowWriter;
-import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.contract.reading.Statement.Item;
 import io.landfall.contract.reading.Statement.Kind;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
 import io.landfall.format.sheet.Sheet;
+import io.landfall.totals.statement.JoinedStatement;
+import io.landfall.totals.statement.ShownStatement;
+import io.landfall.totals.table.Heading;
+import io.landfall.totals.table.RowWriter;
+import io.landfall.totals.table.RowsWorkbook;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;

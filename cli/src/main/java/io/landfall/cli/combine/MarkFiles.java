@@ -1,7 +1,6 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.edit.InvalidEditException;
-import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.sheet.Pointing;
 import io.landfall.contract.internal.sheet.SheetRequest;
@@ -11,11 +10,12 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Terminal;
-import io.landfall.engine.draft.MarkedDraft;
-import io.landfall.engine.view.PointedMarks;
-import io.landfall.engine.view.TakeBack;
-import io.landfall.engine.view.ViewSheet;
+import io.landfall.drafting.draft.MarkedDraft;
+import io.landfall.drafting.view.PointedMarks;
+import io.landfall.drafting.view.TakeBack;
+import io.landfall.drafting.view.ViewSheet;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.totals.statement.ShownStatement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.text.UntrustedText;
-import io.landfall.engine.history.rows.Figure;
+import io.landfall.history.comparison.Figure;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

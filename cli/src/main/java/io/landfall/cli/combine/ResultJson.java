@@ -7,8 +7,8 @@ import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.json.Json;
-import io.landfall.engine.history.rows.Figure;
-import io.landfall.engine.storage.JoinedColumn;
+import io.landfall.history.comparison.Figure;
+import io.landfall.rows.export.JoinedColumn;
 import java.math.BigDecimal;
 import java.util.Map;
 

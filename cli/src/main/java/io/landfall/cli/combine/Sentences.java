@@ -6,7 +6,7 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.series.SeriesWords;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Phrases;
-import io.landfall.engine.check.UnstoredRows.Held;
+import io.landfall.reading.check.UnstoredRows.Held;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

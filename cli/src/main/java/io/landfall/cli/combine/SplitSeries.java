@@ -1,7 +1,7 @@
 package io.landfall.cli.combine;
 
-import io.landfall.engine.date.FileDates;
-import io.landfall.engine.draft.FileKind;
+import io.landfall.drafting.draft.FileKind;
+import io.landfall.reading.date.FileDates;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.text.Sha256;
-import io.landfall.engine.question.DraftQuestions;
+import io.landfall.reading.question.DraftQuestions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -2,15 +2,15 @@ package io.landfall.cli.combine;
 
 import io.landfall.cli.statement.StatementText;
 import io.landfall.contract.internal.check.CheckList;
-import io.landfall.contract.internal.check.JoinedStatement;
-import io.landfall.contract.internal.table.RowWriter;
-import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Check;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.deployer.terminal.Terminal;
+import io.landfall.totals.statement.JoinedStatement;
+import io.landfall.totals.table.RowWriter;
+import io.landfall.totals.table.RowsWorkbook;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;

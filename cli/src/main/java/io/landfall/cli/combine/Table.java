@@ -1,12 +1,12 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.check.JoinedStatement;
 import io.landfall.contract.internal.total.Measure;
-import io.landfall.engine.check.UnstoredRows.Held;
-import io.landfall.engine.history.rows.Figure;
-import io.landfall.engine.storage.JoinRejects;
-import io.landfall.engine.storage.JoinedColumn;
+import io.landfall.history.comparison.Figure;
+import io.landfall.reading.check.UnstoredRows.Held;
+import io.landfall.rows.export.JoinRejects;
+import io.landfall.rows.export.JoinedColumn;
+import io.landfall.totals.statement.JoinedStatement;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

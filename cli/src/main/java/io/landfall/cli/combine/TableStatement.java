@@ -1,18 +1,18 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.check.JoinStatements;
-import io.landfall.contract.internal.check.JoinStatements.Counted;
-import io.landfall.contract.internal.check.StatedFiles;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.history.rows.Figure;
-import io.landfall.engine.history.rows.MonthTotals;
-import io.landfall.engine.storage.CountingFile;
+import io.landfall.history.comparison.Figure;
+import io.landfall.history.comparison.MonthTotals;
+import io.landfall.rows.export.CountingFile;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.totals.statement.JoinStatements;
+import io.landfall.totals.statement.JoinStatements.Counted;
+import io.landfall.totals.statement.StatedFiles;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.HashMap;

@@ -1,17 +1,17 @@
 package io.landfall.cli.combine;
 
 import io.landfall.contract.internal.check.CheckList;
-import io.landfall.contract.internal.check.JoinedStatement;
-import io.landfall.contract.internal.check.ShownStatement;
-import io.landfall.contract.internal.table.RowsWorkbook.Line;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Statement;
-import io.landfall.engine.history.rows.MonthTotals;
-import io.landfall.engine.storage.CountingFile;
+import io.landfall.history.comparison.MonthTotals;
+import io.landfall.rows.export.CountingFile;
+import io.landfall.totals.statement.JoinedStatement;
+import io.landfall.totals.statement.ShownStatement;
+import io.landfall.totals.table.RowsWorkbook.Line;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -13,7 +13,7 @@ import io.landfall.contract.form.FormFolder;
 import io.landfall.contract.form.InvalidFormException;
 import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.store.TableWidth;
-import io.landfall.engine.sql.SqlCheck;
+import io.landfall.rows.sql.SqlCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.landfall.cli.data;
 
 import io.landfall.cli.context.Login;
 import io.landfall.cli.context.VerbLine;
-import io.landfall.contract.internal.table.RowWriter;
 import io.landfall.contract.text.FileErrors;
 import io.landfall.publish.table.AnswerFile;
 import io.landfall.publish.table.RowsText;
 import io.landfall.publish.table.TextTable;
+import io.landfall.totals.table.RowWriter;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

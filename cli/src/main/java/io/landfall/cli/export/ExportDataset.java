@@ -2,7 +2,6 @@ package io.landfall.cli.export;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.changes.ChangeList;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.History;
@@ -15,6 +14,7 @@ import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
+import io.landfall.totals.changes.ChangeList;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

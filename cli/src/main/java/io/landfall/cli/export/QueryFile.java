@@ -1,12 +1,12 @@
 package io.landfall.cli.export;
 
-import io.landfall.contract.internal.jdbc.Queries;
-import io.landfall.contract.internal.table.Heading;
-import io.landfall.contract.internal.table.ResultRows;
-import io.landfall.contract.internal.table.RowsCsv;
-import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.publish.table.RowsText;
 import io.landfall.publish.targets.LocalParts;
+import io.landfall.totals.jdbc.Queries;
+import io.landfall.totals.table.Heading;
+import io.landfall.totals.table.ResultRows;
+import io.landfall.totals.table.RowsCsv;
+import io.landfall.totals.table.RowsWorkbook;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

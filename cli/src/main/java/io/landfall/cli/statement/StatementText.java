@@ -1,9 +1,9 @@
 package io.landfall.cli.statement;
 
-import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Statement.Kind;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.totals.statement.ShownStatement;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.landfall.cli.statement;
 
 import io.landfall.contract.internal.check.CheckList;
-import io.landfall.contract.internal.check.ShownStatement;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Check;
@@ -10,6 +9,7 @@ import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Statement.Item;
 import io.landfall.contract.reading.Statement.Kind;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.totals.statement.ShownStatement;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;

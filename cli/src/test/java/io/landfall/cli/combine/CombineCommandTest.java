@@ -137,7 +137,7 @@ class CombineCommandTest {
 
     private List<String> parquet(String name) throws SQLException {
         try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:")) {
-            return new io.landfall.contract.internal.jdbc.Queries(duckdb)
+            return new io.landfall.totals.jdbc.Queries(duckdb)
                     .texts("SELECT concat_ws('|', *COLUMNS(*)) FROM '" + root.resolve(name)
                             + "' ORDER BY _file, _line");
         }

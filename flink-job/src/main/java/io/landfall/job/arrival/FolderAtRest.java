@@ -2,8 +2,11 @@ package io.landfall.job.arrival;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.hdfs.FileNameCodec;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
+import io.landfall.job.arrival.folder.Inbox;
+import io.landfall.job.arrival.folder.MountedInbox;
+import io.landfall.job.arrival.pace.ScanPace;
+import io.landfall.rows.hdfs.FileNameCodec;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.job.arrival.folder.FileKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
  * snapshot contains a notice if and only if its file is marked as reported. The scan thread adds notices, and the
  * coordinator thread takes them. The lock is never held during I/O.
  */
-final class InboxMemory {
+public final class InboxMemory {
     private final int mostNotices;
     private final Map<String, KnownFileTable> folders = new TreeMap<>();
     private final Deque<ArrivalNotice> notices = new ArrayDeque<>();
@@ -61,7 +62,7 @@ final class InboxMemory {
     }
 
     /** See {@link KnownFileTable#get}. */
-    synchronized long get(String folder, FileKey key) {
+    public synchronized long get(String folder, FileKey key) {
         return of(folder).get(key);
     }
 
@@ -129,7 +130,7 @@ final class InboxMemory {
     }
 
     /** Number of known files. */
-    synchronized int size() {
+    public synchronized int size() {
         return folders.values().stream().mapToInt(KnownFileTable::size).sum();
     }
 

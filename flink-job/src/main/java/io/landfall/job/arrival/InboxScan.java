@@ -4,6 +4,9 @@ import io.landfall.contract.internal.cloud.Announcements;
 import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.arrival.ArrivalNotice.WaitingFile;
+import io.landfall.job.arrival.folder.FileKey;
+import io.landfall.job.arrival.folder.Inbox;
+import io.landfall.job.arrival.pace.ScanPace;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Clock;
@@ -19,7 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The inputs, time limits and counters of one scan of the inbox. */
-final class InboxScan {
+public final class InboxScan {
     private static final int UNLISTED_NAMED = 3;
     private static final Duration READING_AT_MOST = Duration.ofSeconds(5);
 
@@ -237,7 +240,7 @@ final class InboxScan {
     }
 
     /** Modification time of a file. */
-    static Instant modified(Inbox.Entry entry) {
+    public static Instant modified(Inbox.Entry entry) {
         return Instant.ofEpochSecond(entry.modifiedSeconds(), entry.modifiedNanos());
     }
 }

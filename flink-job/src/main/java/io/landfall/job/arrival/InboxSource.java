@@ -1,6 +1,9 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.schedule.SteadyTime;
+import io.landfall.job.arrival.folder.MountedInbox;
+import io.landfall.job.arrival.pace.AnnouncedFiles;
+import io.landfall.job.arrival.pace.PaceByMount;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.JsonTypeInformation;

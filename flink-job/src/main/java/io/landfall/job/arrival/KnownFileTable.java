@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.job.arrival.folder.FileKey;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -19,7 +19,7 @@ import java.util.List;
  * @param took duration of the scan
  * @param at end of the scan
  */
-record ScanReport(
+public record ScanReport(
         MountState mount,
         Message detail,
         long present,

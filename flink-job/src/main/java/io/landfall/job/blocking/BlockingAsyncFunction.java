@@ -1,7 +1,7 @@
 package io.landfall.job.blocking;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobSettings;
+import io.landfall.rows.hdfs.Hdfs;
 import java.util.Collection;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;

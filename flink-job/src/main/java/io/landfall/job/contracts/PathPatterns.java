@@ -1,8 +1,8 @@
 package io.landfall.job.contracts;
 
 import io.landfall.contract.text.Glob;
-import io.landfall.engine.date.FileDates;
-import io.landfall.engine.draft.FileKind;
+import io.landfall.drafting.draft.FileKind;
+import io.landfall.reading.date.FileDates;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.landfall.job.contracts;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.text.Sha256;
-import io.landfall.engine.draft.CleanNames;
-import io.landfall.engine.draft.FileKind;
-import io.landfall.engine.hdfs.FileNameCodec;
-import io.landfall.engine.trial.ContractTrial.SourceFile;
-import io.landfall.engine.trial.LocalFile;
+import io.landfall.drafting.draft.CleanNames;
+import io.landfall.drafting.draft.FileKind;
+import io.landfall.drafting.trial.ContractTrial.SourceFile;
+import io.landfall.drafting.trial.LocalFile;
 import io.landfall.job.arrival.FolderRules;
 import io.landfall.job.landing.copy.MoveIntoFolder;
+import io.landfall.rows.hdfs.FileNameCodec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -12,7 +12,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,18 +1,18 @@
 package io.landfall.job.direct;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.parsing.BatchReader;
-import io.landfall.engine.parsing.SliceBatch;
-import io.landfall.engine.preprocessing.Preprocessing;
-import io.landfall.engine.storage.QuarantinePart;
-import io.landfall.engine.storage.RowLines;
-import io.landfall.engine.storage.WriteBehind;
-import io.landfall.engine.validation.Validation;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.parsing.LandedFiles;
 import io.landfall.job.parsing.LandedFiles.QueuedUnit;
 import io.landfall.job.storage.SplitDone;
 import io.landfall.job.storage.StoreSplits;
+import io.landfall.rows.export.RowLines;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.parsing.BatchReader;
+import io.landfall.rows.parsing.SliceBatch;
+import io.landfall.rows.preprocessing.Preprocessing;
+import io.landfall.rows.storage.QuarantinePart;
+import io.landfall.rows.storage.WriteBehind;
+import io.landfall.rows.validation.Validation;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

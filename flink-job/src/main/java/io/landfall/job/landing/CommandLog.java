@@ -3,7 +3,7 @@ package io.landfall.job.landing;
 import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.landfall.job.landing;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.hdfs.LastUsed;
-import io.landfall.engine.manifest.Manifest;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.hdfs.LastUsed;
+import io.landfall.rows.manifest.Manifest;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collections;

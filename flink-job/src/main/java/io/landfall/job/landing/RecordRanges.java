@@ -4,10 +4,10 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RangeResult;
 import io.landfall.contract.ledger.RawCopy;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.InspectContent;
 import io.landfall.format.csv.RecordRange;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.inspection.InspectContent;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.landfall.job.landing;
 
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.manifest.Manifest;
-import io.landfall.engine.parsing.RangeContext;
-import io.landfall.engine.storage.FileResult;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.manifest.Manifest;
+import io.landfall.rows.parsing.RangeContext;
+import io.landfall.rows.storage.FileResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.landfall.job.ledger;
 
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.history.rows.RowSummary;
+import io.landfall.rows.stored.RowSummary;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

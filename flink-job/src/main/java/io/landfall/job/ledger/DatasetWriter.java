@@ -7,10 +7,13 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.store.ContractSet;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.engine.history.Step;
-import io.landfall.engine.history.rows.Comparing;
+import io.landfall.history.comparison.Comparing;
+import io.landfall.history.decision.Step;
+import io.landfall.job.ledger.form.CheckedForms;
+import io.landfall.job.ledger.log.ChangeLog;
+import io.landfall.job.ledger.log.Unadopted;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.hdfs.PinnedContracts;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.HashSet;
@@ -95,7 +98,7 @@ final class DatasetWriter {
         return amend(under -> entries.foldInto(log().state(), under, List.copyOf(units.keySet())), units);
     }
 
-    /** Makes the change of an {@link Amendment}. */
+    /** Makes the change of an {@code Amendment}. */
     interface Amending {
         Change under(Comparing comparing) throws IOException;
     }

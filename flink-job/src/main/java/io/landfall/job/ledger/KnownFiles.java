@@ -1,19 +1,19 @@
 package io.landfall.job.ledger;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.comparison.ChangedLookups;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.total.ChangedLookups;
 import io.landfall.contract.internal.upgrade.audit.LateAudit;
 import io.landfall.contract.internal.upgrade.audit.LateAudits;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.history.FileLookup;
-import io.landfall.engine.history.KnownFile;
+import io.landfall.history.file.FileLookup;
+import io.landfall.history.file.KnownFile;
 import io.landfall.job.landing.generation.FileHistory;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,12 +9,12 @@ import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.hdfs.PinnedContracts;
-import io.landfall.engine.history.KnownFile;
-import io.landfall.engine.history.OutdatedVersions;
+import io.landfall.history.file.KnownFile;
+import io.landfall.history.file.OutdatedVersions;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.generation.ReprocessFile.Terms;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.hdfs.PinnedContracts;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,7 +101,7 @@ public final class OutdatedRows {
         return claims;
     }
 
-    /** Claims a generation with the same rows for versions whose {@linkplain CheckedForms checks} are outdated. */
+    /** Claims a generation with the same rows for versions whose checks are outdated. */
     List<Claim> claimForChecks(List<Version> versions) throws IOException {
         return claim(
                 versions,

@@ -1,4 +1,4 @@
-/** Commits the changes of datasets, and keeps the ledger in step with them. */
+/** Commits changes of the history, one at a time for each dataset, and recovers from an interrupted commit. */
 @NullMarked
 package io.landfall.job.ledger;
 

@@ -2,11 +2,11 @@ package io.landfall.job.parsing;
 
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.PendingSplits;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.parsing.LandedFiles.Pointer;
 import io.landfall.job.parsing.LandedFiles.QueuedUnit;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayDeque;

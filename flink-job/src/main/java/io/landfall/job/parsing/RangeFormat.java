@@ -1,7 +1,7 @@
 package io.landfall.job.parsing;
 
-import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.job.config.JobSettings;
+import io.landfall.rows.parsing.SliceBatch;
 import java.io.IOException;
 import java.io.Reader;
 import org.apache.flink.api.common.typeinfo.TypeInformation;

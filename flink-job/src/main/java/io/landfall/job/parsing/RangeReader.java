@@ -1,9 +1,9 @@
 package io.landfall.job.parsing;
 
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.engine.parsing.BatchPool;
-import io.landfall.engine.parsing.BatchReader;
-import io.landfall.engine.parsing.SliceBatch;
+import io.landfall.rows.parsing.BatchPool;
+import io.landfall.rows.parsing.BatchReader;
+import io.landfall.rows.parsing.SliceBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.landfall.job.parsing;
 
-import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.JsonVersionedSerializer;
 import io.landfall.job.event.SavedState;
+import io.landfall.rows.parsing.SliceBatch;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.connector.source.Boundedness;
 import org.apache.flink.api.connector.source.Source;

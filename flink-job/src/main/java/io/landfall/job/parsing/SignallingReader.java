@@ -1,7 +1,7 @@
 package io.landfall.job.parsing;
 
-import io.landfall.engine.parsing.SliceBatch;
 import io.landfall.job.event.WorkSignal;
+import io.landfall.rows.parsing.SliceBatch;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.flink.api.connector.source.ReaderOutput;

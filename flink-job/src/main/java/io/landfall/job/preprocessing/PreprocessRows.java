@@ -1,8 +1,8 @@
 package io.landfall.job.preprocessing;
 
-import io.landfall.engine.preprocessing.Preprocessing;
-import io.landfall.engine.validation.TypedBatch;
 import io.landfall.job.parsing.ByReferenceTypeInfo;
+import io.landfall.rows.batch.TypedBatch;
+import io.landfall.rows.preprocessing.Preprocessing;
 import org.apache.flink.api.common.functions.MapFunction;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.java.typeutils.ResultTypeQueryable;

@@ -2,9 +2,9 @@ package io.landfall.job.sealing;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.manifest.Manifest;
 import io.landfall.job.storage.SplitDone;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.manifest.Manifest;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;

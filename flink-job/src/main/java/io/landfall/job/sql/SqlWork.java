@@ -8,6 +8,6 @@ final class SqlWork {
     private SqlWork() {}
 
     public static void main(String[] arguments) throws SQLException, IOException {
-        io.landfall.engine.sql.SqlWork.main(arguments);
+        io.landfall.rows.sql.SqlWork.main(arguments);
     }
 }

@@ -1,6 +1,6 @@
 package io.landfall.job.storage;
 
-import io.landfall.engine.storage.QuarantinePart;
+import io.landfall.rows.storage.QuarantinePart;
 import java.io.IOException;
 import java.io.OutputStream;
 import org.apache.flink.api.common.serialization.BulkWriter;

@@ -1,9 +1,9 @@
 package io.landfall.job.storage;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.storage.WriteBehind;
-import io.landfall.engine.validation.TypedBatch;
 import io.landfall.job.config.JobSettings;
+import io.landfall.rows.batch.TypedBatch;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.storage.WriteBehind;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Queue;

@@ -1,15 +1,15 @@
 package io.landfall.job.storage;
 
-import io.landfall.engine.parsing.RangeContext;
-import io.landfall.engine.parsing.UnitSplit;
-import io.landfall.engine.storage.FileResult;
-import io.landfall.engine.storage.QuarantinePart;
-import io.landfall.engine.storage.RowGroupPool;
-import io.landfall.engine.storage.StoreKeys;
-import io.landfall.engine.storage.StoredSplit;
-import io.landfall.engine.storage.WriteBehind;
-import io.landfall.engine.validation.TypedBatch;
 import io.landfall.job.landing.StoredAtLanding;
+import io.landfall.rows.batch.TypedBatch;
+import io.landfall.rows.parsing.RangeContext;
+import io.landfall.rows.parsing.UnitSplit;
+import io.landfall.rows.storage.FileResult;
+import io.landfall.rows.storage.QuarantinePart;
+import io.landfall.rows.storage.RowGroupPool;
+import io.landfall.rows.storage.StoreKeys;
+import io.landfall.rows.storage.StoredSplit;
+import io.landfall.rows.storage.WriteBehind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.landfall.job.upgrade;
 
 import io.landfall.contract.internal.history.HistoryLayout;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.landfall.job.upgrade;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 
 /** Marks the units that release 0.1 had stored. They are adopted when they are sealed, so that the migration changes no row. */

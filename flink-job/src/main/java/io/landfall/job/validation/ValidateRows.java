@@ -1,9 +1,9 @@
 package io.landfall.job.validation;
 
-import io.landfall.engine.parsing.SliceBatch;
-import io.landfall.engine.validation.TypedBatch;
-import io.landfall.engine.validation.Validation;
 import io.landfall.job.parsing.ByReferenceTypeInfo;
+import io.landfall.rows.batch.TypedBatch;
+import io.landfall.rows.parsing.SliceBatch;
+import io.landfall.rows.validation.Validation;
 import org.apache.flink.api.common.functions.MapFunction;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.java.typeutils.ResultTypeQueryable;

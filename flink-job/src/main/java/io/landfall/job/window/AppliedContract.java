@@ -4,7 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.source.StreamWindow;
 import io.landfall.contract.source.TopicSource;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.Serializable;
 

@@ -2,12 +2,12 @@ package io.landfall.job.window;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.source.StreamWindow;
-import io.landfall.engine.parsing.MessageRows;
-import io.landfall.engine.parsing.SliceBatch;
-import io.landfall.engine.preprocessing.Preprocessing;
-import io.landfall.engine.validation.TypedBatch;
-import io.landfall.engine.validation.Validation;
 import io.landfall.job.event.StateNames;
+import io.landfall.rows.batch.TypedBatch;
+import io.landfall.rows.parsing.MessageRows;
+import io.landfall.rows.parsing.SliceBatch;
+import io.landfall.rows.preprocessing.Preprocessing;
+import io.landfall.rows.validation.Validation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

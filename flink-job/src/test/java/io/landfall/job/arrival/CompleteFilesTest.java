@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.cloud.Announcements;
 import io.landfall.contract.internal.cloud.CloudFolder;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.job.arrival.folder.MountedInbox;
+import io.landfall.job.arrival.pace.AnnouncedFiles;
+import io.landfall.job.arrival.pace.DiskPace;
+import io.landfall.job.arrival.pace.ScanPace;
+import io.landfall.job.arrival.pace.UploadWatch;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.landfall.job.arrival;
 
+import io.landfall.job.arrival.folder.MountedInbox;
+import io.landfall.job.arrival.pace.AnnouncedFiles;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.upgrade.HistoriesInForce;

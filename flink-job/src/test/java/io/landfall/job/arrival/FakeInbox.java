@@ -1,5 +1,6 @@
 package io.landfall.job.arrival;
 
+import io.landfall.job.arrival.folder.Inbox;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -15,20 +16,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** An inbox in memory whose mount can be made to fail. */
-final class FakeInbox implements Inbox {
+public final class FakeInbox implements Inbox {
     private final TreeMap<String, File> files = new TreeMap<>();
     private final TreeSet<String> folders = new TreeSet<>();
     final Set<String> unlistable = new HashSet<>();
     final Set<String> unreadable = new HashSet<>();
-    volatile boolean dead;
+    public volatile boolean dead;
     boolean sentinel = true;
     int opened;
-    volatile Runnable onList = () -> {};
+    public volatile Runnable onList = () -> {};
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record File(byte[] content, Instant modified) {}
 
-    void put(String path, String content, Instant modified) {
+    public void put(String path, String content, Instant modified) {
         put(path, content.getBytes(StandardCharsets.UTF_8), modified);
     }
 
@@ -43,7 +44,7 @@ final class FakeInbox implements Inbox {
         folders.add(path);
     }
 
-    void remove(String path) {
+    public void remove(String path) {
         files.remove(path);
     }
 

@@ -8,6 +8,7 @@ import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.FaultyUploads.Proof;
 import io.landfall.job.arrival.FaultyUploads.Step;
 import io.landfall.job.arrival.FaultyUploads.Upload;
+import io.landfall.job.arrival.folder.MountedInbox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

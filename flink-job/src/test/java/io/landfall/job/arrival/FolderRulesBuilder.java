@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Builds {@link FolderRules} for tests. */
-record FolderRulesBuilder(String dataset, ArrivalRules arrival, Shape shape) {
+public record FolderRulesBuilder(String dataset, ArrivalRules arrival, Shape shape) {
 
-    static FolderRulesBuilder of(String dataset, String... include) {
+    public static FolderRulesBuilder of(String dataset, String... include) {
         ArrivalRules plain = ArrivalRules.of("*");
         return new FolderRulesBuilder(
                 dataset, arrival(plain, List.of(include), List.of(), plain.checksum(), List.of()), Shape.PLAIN);

@@ -9,6 +9,7 @@ import io.landfall.job.arrival.ArrivalNotice.CompanionFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.ArrivalNotice.SettledFiles;
 import io.landfall.job.arrival.ArrivalNotice.WaitingFile;
+import io.landfall.job.arrival.folder.FileKey;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;

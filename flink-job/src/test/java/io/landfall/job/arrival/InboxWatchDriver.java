@@ -3,6 +3,8 @@ package io.landfall.job.arrival;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.arrival.ArrivalNotice.WaitingFile;
 import io.landfall.job.arrival.InboxScan.Patience;
+import io.landfall.job.arrival.folder.Inbox;
+import io.landfall.job.arrival.pace.ScanPace;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -12,7 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Runs an {@link InboxWatch} step by step in tests. Files settle after 10 s, and the wait limit is an hour. */
-final class InboxWatchDriver {
+public final class InboxWatchDriver {
     static final String PATH = "/mnt/inbox";
 
     private final MovableClock clock;
@@ -37,11 +39,11 @@ final class InboxWatchDriver {
                 sentinelSeen);
     }
 
-    InboxWatchDriver(Inbox inbox, FolderRulesBuilder... rules) {
+    public InboxWatchDriver(Inbox inbox, FolderRulesBuilder... rules) {
         this(inbox, new MovableClock(), new InboxMemory(InboxEnumerator.MOST_PENDING), false, rules);
     }
 
-    InboxWatchDriver paced(Function<InstantSource, ScanPace> byClock) {
+    public InboxWatchDriver paced(Function<InstantSource, ScanPace> byClock) {
         ScanPace pace = byClock.apply(clock);
         watch.paceBy(() -> pace);
         return this;
@@ -51,28 +53,28 @@ final class InboxWatchDriver {
         announced.addAll(versions);
     }
 
-    void close() {
+    public void close() {
         watch.close();
     }
 
     /** The notices of one scan at this second. */
-    List<ArrivalNotice> look(double second) {
+    public List<ArrivalNotice> look(double second) {
         scan(second);
         List<ArrivalNotice> notices = memory.take();
         memory.handedOut(0);
         return notices;
     }
 
-    ScanReport scan(double second) {
+    public ScanReport scan(double second) {
         clock.second(second);
         return watch.scan();
     }
 
-    List<SettledFile> settled(double second) {
+    public List<SettledFile> settled(double second) {
         return settled(look(second));
     }
 
-    List<String> names(double second) {
+    public List<String> names(double second) {
         return settled(second).stream().map(SettledFile::name).toList();
     }
 
@@ -90,7 +92,7 @@ final class InboxWatchDriver {
                 .toList();
     }
 
-    InboxMemory memory() {
+    public InboxMemory memory() {
         return memory;
     }
 }

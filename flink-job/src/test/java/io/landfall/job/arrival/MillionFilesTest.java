@@ -3,6 +3,8 @@ package io.landfall.job.arrival;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.job.arrival.InboxScan.Patience;
+import io.landfall.job.arrival.folder.FileKey;
+import io.landfall.job.arrival.folder.Inbox;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.channels.SeekableByteChannel;

@@ -2,6 +2,7 @@ package io.landfall.job.arrival;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.job.arrival.folder.AbsentFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

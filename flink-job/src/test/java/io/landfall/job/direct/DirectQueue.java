@@ -1,12 +1,12 @@
 package io.landfall.job.direct;
 
 import io.landfall.contract.event.StageEvent;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.unit.LandUnit;
 import io.landfall.job.storage.SplitDone;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.manifest.Manifest;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.manifest.Manifest;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;

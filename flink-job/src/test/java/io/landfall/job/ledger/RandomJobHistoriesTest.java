@@ -1,6 +1,6 @@
 package io.landfall.job.ledger;
 
-import io.landfall.engine.history.RandomHistories;
+import io.landfall.history.decision.RandomHistories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

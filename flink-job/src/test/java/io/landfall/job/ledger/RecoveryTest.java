@@ -20,7 +20,7 @@ import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.history.Step;
+import io.landfall.history.decision.Step;
 import io.landfall.job.landing.generation.FileHistory;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,8 @@ import static io.landfall.job.ledger.StoredSales.DATASET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.history.Step;
+import io.landfall.history.decision.Step;
+import io.landfall.job.ledger.log.UnsettledPaths;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.engine.parsing.MessageRows;
-import io.landfall.engine.validation.TypedBatch;
-import io.landfall.engine.validation.Validation;
+import io.landfall.rows.batch.TypedBatch;
+import io.landfall.rows.parsing.MessageRows;
+import io.landfall.rows.validation.Validation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package io.landfall.report.consolidation;
 
 import io.landfall.contract.form.saved.FormArchive;
-import io.landfall.contract.internal.figure.FormColumns;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.totals.figure.FormColumns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.ledger.SourceFile;
-import io.landfall.report.query.ReportSource;
+import io.landfall.report.query.source.ReportSource;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -8,10 +8,10 @@ import static org.apache.spark.sql.functions.not;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.RowSet;
-import io.landfall.contract.internal.total.RowMasks;
 import io.landfall.report.ledger.DatasetFiles;
 import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.upgrade.LedgerKeys;
+import io.landfall.totals.query.RowMasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

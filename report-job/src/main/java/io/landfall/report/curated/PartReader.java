@@ -1,10 +1,10 @@
 package io.landfall.report.curated;
 
-import io.landfall.contract.internal.verdict.ResultTable;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.totals.verdict.ResultTable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,7 +7,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.outbox.Outbox;
 import io.landfall.report.outbox.ReportRecord;
-import io.landfall.report.query.ReportSource;
+import io.landfall.report.query.source.ReportSource;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.landfall.report.job;
 
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package io.landfall.report.ledger;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.comparison.OlderContracts;
 import io.landfall.contract.internal.history.Adoption;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.total.CountedFiles;
-import io.landfall.contract.internal.total.OlderContracts;
 import io.landfall.contract.internal.total.TotalRules;
-import io.landfall.contract.internal.verdict.UsualLength;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.totals.remark.CountedFiles;
+import io.landfall.totals.verdict.UsualLength;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 package io.landfall.report.ledger;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.comparison.OlderContracts;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.FileStatus;
@@ -10,9 +11,6 @@ import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.recording.Recording;
-import io.landfall.contract.internal.total.CountedFiles;
-import io.landfall.contract.internal.total.OlderContracts;
-import io.landfall.contract.internal.verdict.UsualLength;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
@@ -20,6 +18,8 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
+import io.landfall.totals.remark.CountedFiles;
+import io.landfall.totals.verdict.UsualLength;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,10 +1,5 @@
 package io.landfall.report.marks;
 
-import io.landfall.contract.internal.figure.Figure;
-import io.landfall.contract.internal.figure.FigureTable;
-import io.landfall.contract.internal.form.FormMark;
-import io.landfall.contract.internal.form.MarkValues;
-import io.landfall.contract.internal.form.MarkWord;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.internal.formula.Value;
 import io.landfall.contract.internal.recording.Recording;
@@ -14,8 +9,13 @@ import io.landfall.contract.message.Message;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.query.FormQueries;
-import io.landfall.report.query.ReportSource;
 import io.landfall.report.query.ResultTable;
+import io.landfall.report.query.source.ReportSource;
+import io.landfall.totals.figure.Figure;
+import io.landfall.totals.figure.FigureTable;
+import io.landfall.totals.mark.FormMark;
+import io.landfall.totals.mark.MarkValues;
+import io.landfall.totals.mark.MarkWord;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;

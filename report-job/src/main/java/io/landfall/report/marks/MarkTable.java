@@ -1,10 +1,10 @@
 package io.landfall.report.marks;
 
-import io.landfall.contract.internal.figure.FigureTable;
-import io.landfall.contract.internal.form.FormMark;
-import io.landfall.contract.internal.form.MarkWord;
 import io.landfall.contract.message.Message;
 import io.landfall.report.template.Placeholder;
+import io.landfall.totals.figure.FigureTable;
+import io.landfall.totals.mark.FormMark;
+import io.landfall.totals.mark.MarkWord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,13 +1,13 @@
 package io.landfall.report.marks;
 
-import io.landfall.contract.internal.form.FormMark;
-import io.landfall.contract.internal.form.MarkParser;
-import io.landfall.contract.internal.form.MarkWord;
 import io.landfall.contract.internal.formula.FormulaException;
 import io.landfall.contract.message.Message;
 import io.landfall.report.template.Mark;
 import io.landfall.report.template.Placeholder;
 import io.landfall.report.template.TemplateText;
+import io.landfall.totals.mark.FormMark;
+import io.landfall.totals.mark.MarkParser;
+import io.landfall.totals.mark.MarkWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.landfall.contract.internal.cloud.CloudFolder;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.text.Sha256;
-import io.landfall.report.query.Provenance;
+import io.landfall.report.query.source.Provenance;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

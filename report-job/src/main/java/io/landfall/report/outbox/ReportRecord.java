@@ -2,10 +2,10 @@ package io.landfall.report.outbox;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.event.EventData.ReportReady;
-import io.landfall.contract.internal.total.OtherRows;
 import io.landfall.contract.json.Json;
-import io.landfall.report.query.Coverage;
-import io.landfall.report.query.Provenance;
+import io.landfall.report.query.source.Coverage;
+import io.landfall.report.query.source.Provenance;
+import io.landfall.totals.report.OtherRows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -10,10 +10,13 @@ import static org.apache.spark.sql.functions.struct;
 
 import io.landfall.contract.form.ChartFile;
 import io.landfall.contract.form.LocalText;
-import io.landfall.contract.internal.form.FormMark;
 import io.landfall.contract.message.Message;
 import io.landfall.report.curated.CuratedRows;
 import io.landfall.report.ledger.SourceFile;
+import io.landfall.report.query.source.Labels;
+import io.landfall.report.query.source.ReportRows;
+import io.landfall.report.query.source.ReportSource;
+import io.landfall.totals.mark.FormMark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

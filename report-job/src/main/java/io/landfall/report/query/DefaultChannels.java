@@ -5,6 +5,7 @@ import io.landfall.contract.form.FormFile;
 import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.report.curated.PartReader;
+import io.landfall.report.query.source.ReportSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.landfall.report.query;
 
-import static io.landfall.report.query.ReportRows.TIME;
+import static io.landfall.report.query.source.ReportRows.TIME;
 import static org.apache.spark.sql.functions.array;
 import static org.apache.spark.sql.functions.array_join;
 import static org.apache.spark.sql.functions.coalesce;
@@ -34,7 +34,16 @@ import io.landfall.report.curated.StoredRows;
 import io.landfall.report.ledger.Arrivals;
 import io.landfall.report.ledger.HadoopFiles;
 import io.landfall.report.ledger.SourceFile;
-import io.landfall.report.query.ReportRows.Omitted;
+import io.landfall.report.query.run.RunTables;
+import io.landfall.report.query.source.Coverage;
+import io.landfall.report.query.source.Extent;
+import io.landfall.report.query.source.FileParameters;
+import io.landfall.report.query.source.Labels;
+import io.landfall.report.query.source.Provenance;
+import io.landfall.report.query.source.ReportRows;
+import io.landfall.report.query.source.ReportRows.Omitted;
+import io.landfall.report.query.source.ReportSource;
+import io.landfall.report.query.total.TotalTables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;

@@ -17,7 +17,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.report.job.ReportScope;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.internal.total.PeriodCommands;
+import io.landfall.totals.report.PeriodCommands;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

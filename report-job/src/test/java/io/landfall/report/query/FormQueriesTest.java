@@ -10,6 +10,8 @@ import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.ledger.DatasetFiles;
+import io.landfall.report.query.source.Extent;
+import io.landfall.report.query.source.ReportSource;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

@@ -17,7 +17,7 @@ import io.landfall.report.ContractFolder;
 import io.landfall.report.job.ReportJob;
 import io.landfall.report.job.ReportOutcome;
 import io.landfall.report.job.ReportScope;
-import io.landfall.report.query.Extent;
+import io.landfall.report.query.source.Extent;
 import io.landfall.report.service.ReportRequestHandler.Infrastructure;
 import io.landfall.report.service.ReportRequestHandler.Reports;
 import java.io.IOException;

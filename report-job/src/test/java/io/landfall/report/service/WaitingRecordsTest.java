@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
-import io.landfall.contract.internal.total.PeriodCommands;
 import io.landfall.report.service.WaitingRecords.Waiting;
+import io.landfall.totals.report.PeriodCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.landfall.servers;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.figure.Figure;
-import io.landfall.contract.internal.figure.FigureSource;
-import io.landfall.contract.internal.figure.FigureTable;
 import io.landfall.contract.internal.total.Days;
+import io.landfall.totals.figure.Figure;
+import io.landfall.totals.figure.FigureSource;
+import io.landfall.totals.figure.FigureTable;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

@@ -23,10 +23,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ModulesTest {
     @Test
     void requestsForTheWorkerLoadWithoutHadoop() throws Exception {
-        Path engine = Path.of("../../engine/target/classes");
-        List<URL> libraries = new ArrayList<>(List.of(engine.toUri().toURL()));
-        for (String module : List.of("formats", "core/audit")) { // the bot has these too
-            libraries.add(Path.of("../..", module, "target/classes").toUri().toURL());
+        Path drafting = Path.of("../../core/drafting/target/classes");
+        List<URL> libraries = new ArrayList<>(List.of(drafting.toUri().toURL()));
+        for (String module :
+                List.of("formats", "audit", "totals", "reading", "rows", "history")) { // the bot has these too
+            libraries.add(
+                    Path.of("../../core", module, "target/classes").toUri().toURL());
         }
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             if (!entry.contains("/org/apache/hadoop/")) {
@@ -37,8 +39,8 @@ class ModulesTest {
                 new URLClassLoader(libraries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             assertThat(bot.getResource("org/apache/hadoop/fs/Path.class")).isNull();
             assertThat(new ClassFileImporter()
-                            .importPath(engine)
-                            .get("io.landfall.engine.worker.WorkerRequest")
+                            .importPath(drafting)
+                            .get("io.landfall.drafting.worker.WorkerRequest")
                             .getAllSubclasses())
                     .isNotEmpty()
                     .allSatisfy(request -> assertThat(
@@ -49,19 +51,23 @@ class ModulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "contract, contract",
-        "formats, format contract",
+        "core/contract, contract",
+        "core/totals, totals contract",
+        "core/formats, format contract",
         "core/audit, audit format contract",
-        "engine, engine audit format contract",
-        "flink-job, job engine audit format contract",
-        "report-job, report contract",
-        "publish, publish format contract",
-        "collect, collect format contract",
-        "bot, bot publish engine audit format contract",
-        "local-chat, chat guard",
+        "core/reading, reading audit format contract",
+        "core/rows, rows reading audit format totals contract",
+        "core/history, history rows reading audit format totals contract",
+        "core/drafting, drafting history rows reading audit format totals contract",
+        "flink-job, job drafting history rows reading audit format totals contract",
+        "report-job, report totals contract",
+        "connectors/publish, publish format totals contract",
+        "connectors/collect, collect format contract",
+        "bot, bot publish drafting history rows reading audit format totals contract",
+        "deploy/local-chat, chat guard",
         "deploy/deployer, deployer contract",
         "deploy/local, local deployer contract",
-        "cli, cli local deployer job report publish engine audit format contract"
+        "cli, cli local deployer job report publish drafting history rows reading audit format totals contract"
     })
     void aModuleUsesOnlyWhatItMayAndItsPackagesHaveNoCycles(String module, String permitted) {
         JavaClasses classes = new ClassFileImporter().importPath(Path.of("../..", module, "target/classes"));
@@ -77,7 +83,7 @@ class ModulesTest {
             noClasses()
                     .should()
                     .dependOnClassesThat()
-                    .resideInAnyPackage("org.apache.hadoop..", "io.landfall.engine.hdfs..")
+                    .resideInAnyPackage("org.apache.hadoop..", "io.landfall.rows.hdfs..")
                     .check(classes);
         }
         slices().matching("io.landfall.(**)").should().beFreeOfCycles().check(classes);

@@ -84,7 +84,7 @@ class TestCommandTest {
 
     @Test
     void theRestUsesACheckedBuildUntilAFileIsChangedOrDeleted() throws Exception {
-        Path source = write("engine/src/main/java/target/Rule.java", "first");
+        Path source = write("core/rows/src/main/java/target/Rule.java", "first");
         assertThat(test("-Pchecks").builds()).singleElement().asString().doesNotContain("-Dquick");
 
         Run rest = test("--rest");
@@ -99,7 +99,7 @@ class TestCommandTest {
 
     @Test
     void theLintersSeeWhatWasCompiledWithoutThem() throws Exception {
-        Path compiled = write("engine/target/classes/Rule.class", "");
+        Path compiled = write("core/rows/target/classes/Rule.class", "");
         test();
         assertThat(compiled).exists();
 
@@ -140,9 +140,9 @@ class TestCommandTest {
 
     @Test
     void aFileThatComesBackWithItsOldTimeIsCompiledAgain() throws Exception {
-        Path source = write("engine/src/main/java/Rule.java", "edited");
+        Path source = write("core/rows/src/main/java/Rule.java", "edited");
         test();
-        Path compiled = write("engine/target/classes/Rule.class", "");
+        Path compiled = write("core/rows/target/classes/Rule.class", "");
 
         Files.setLastModifiedTime(Files.writeString(source, "restored"), FileTime.fromMillis(0));
 

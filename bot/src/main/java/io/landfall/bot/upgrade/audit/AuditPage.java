@@ -2,9 +2,9 @@ package io.landfall.bot.upgrade.audit;
 
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.web.Pages;
-import io.landfall.bot.web.WebFeature;
+import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.WebFeature;
+import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.contract.dataset.DatasetContract;
 import java.util.Map;
 

@@ -1,12 +1,12 @@
 package io.landfall.bot.upgrade.audit;
 
-import io.landfall.bot.database.Database;
-import io.landfall.bot.database.Transaction;
-import io.landfall.bot.dataset.Datasets;
-import io.landfall.bot.dataset.Histories;
-import io.landfall.bot.outgoing.Chats;
-import io.landfall.bot.outgoing.Content;
-import io.landfall.bot.outgoing.OutgoingMessages;
+import io.landfall.bot.chat.outgoing.Chats;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.bot.state.dataset.Histories;
 import io.landfall.bot.text.HtmlText;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData.Dataset;

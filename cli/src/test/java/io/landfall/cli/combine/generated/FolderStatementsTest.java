@@ -3,7 +3,7 @@ package io.landfall.cli.combine.generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.landfall.engine.hdfs.FileNameCodec;
+import io.landfall.rows.hdfs.FileNameCodec;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.landfall.cli.combine.generated;
 
-import io.landfall.engine.hdfs.FileNameCodec;
+import io.landfall.rows.hdfs.FileNameCodec;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package io.landfall.publish.cassandra;
 
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.internal.history.RowSet;
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.ledger.Part;
 import io.landfall.publish.cassandra.CassandraFiles.PublishedFile;
 import io.landfall.publish.cassandra.CassandraFiles.Touch;
 import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
+import io.landfall.totals.jdbc.Queries;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.landfall.publish.cassandra;
 
-import static io.landfall.contract.internal.jdbc.Queries.quoted;
+import static io.landfall.totals.jdbc.Queries.quoted;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.BatchStatement;

@@ -1,15 +1,15 @@
 package io.landfall.publish.cassandra;
 
-import static io.landfall.contract.internal.jdbc.Queries.quoted;
+import static io.landfall.totals.jdbc.Queries.quoted;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.metadata.schema.ColumnMetadata;
 import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
 import io.landfall.contract.dataset.PublishRules.KeyTable;
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.message.Message;
 import io.landfall.publish.targets.StoredText;
 import io.landfall.publish.targets.UnpublishableException;
+import io.landfall.totals.jdbc.Queries;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.landfall.publish.folder;
 
 import io.landfall.contract.internal.history.RowSet;
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.Target;
+import io.landfall.totals.jdbc.Queries;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.ZoneId;

@@ -1,10 +1,10 @@
 package io.landfall.publish.folder;
 
 import io.landfall.contract.dataset.PublishRules.Kind;
-import io.landfall.contract.internal.table.RowsWorkbook;
 import io.landfall.publish.targets.StoredText;
 import io.landfall.publish.targets.Target;
 import io.landfall.publish.targets.UnpublishableException;
+import io.landfall.totals.table.RowsWorkbook;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.landfall.publish.postgres;
 
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.message.Message;
 import io.landfall.publish.targets.StoredText;
 import io.landfall.publish.targets.UnpublishableException;
+import io.landfall.totals.jdbc.Queries;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

@@ -2,7 +2,6 @@ package io.landfall.publish.postgres;
 
 import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.internal.history.RowSet;
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.TableWidth;
@@ -12,6 +11,7 @@ import io.landfall.publish.targets.ChosenRows;
 import io.landfall.publish.targets.LocalParts;
 import io.landfall.publish.targets.Target.Dataset;
 import io.landfall.publish.targets.UnpublishableException;
+import io.landfall.totals.jdbc.Queries;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,10 +1,10 @@
 package io.landfall.publish.postgres;
 
-import static io.landfall.contract.internal.jdbc.Queries.quoted;
+import static io.landfall.totals.jdbc.Queries.quoted;
 
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.publish.postgres.TableColumns.StoredColumn;
 import io.landfall.publish.targets.StoredText;
+import io.landfall.totals.jdbc.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,7 +1,7 @@
 package io.landfall.publish.postgres;
 
 import io.landfall.contract.dataset.PublishRules;
-import io.landfall.contract.internal.jdbc.Queries;
+import io.landfall.totals.jdbc.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

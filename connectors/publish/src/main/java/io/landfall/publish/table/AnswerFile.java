@@ -1,7 +1,7 @@
 package io.landfall.publish.table;
 
-import io.landfall.contract.internal.table.RowWriter;
-import io.landfall.contract.internal.table.RowsWorkbook;
+import io.landfall.totals.table.RowWriter;
+import io.landfall.totals.table.RowsWorkbook;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;

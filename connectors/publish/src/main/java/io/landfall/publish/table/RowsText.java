@@ -1,8 +1,8 @@
 package io.landfall.publish.table;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.landfall.contract.internal.jdbc.Queries;
-import io.landfall.contract.internal.table.RowsCsv;
+import io.landfall.totals.jdbc.Queries;
+import io.landfall.totals.table.RowsCsv;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,7 +1,7 @@
 package io.landfall.publish.targets;
 
 import io.landfall.contract.internal.history.RowSet;
-import io.landfall.contract.internal.jdbc.Queries;
+import io.landfall.totals.jdbc.Queries;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

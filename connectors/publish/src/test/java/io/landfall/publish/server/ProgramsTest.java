@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.internal.disk.FolderTree;
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.servers.ServerProcess;
+import io.landfall.totals.jdbc.Queries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

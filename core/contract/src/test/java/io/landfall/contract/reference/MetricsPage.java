@@ -36,7 +36,11 @@ final class MetricsPage {
         metrics.ofBean("bot", "bot/metrics/BotMXBean", "Bot");
         metrics.page.block("## The publisher");
         metrics.ofBean(
-                "connectors/publish", "publish/ledger/PublishMXBean", "Publish_database", "Publish_files", "Publish_cassandra");
+                "connectors/publish",
+                "publish/ledger/PublishMXBean",
+                "Publish_database",
+                "Publish_files",
+                "Publish_cassandra");
         metrics.page.block("## Services").block("The deployer reports 0 for running, 1 for failing, and 2 for down.");
         metrics.ofBean("deploy/deployer", "deployer/health/ServiceMonitorMXBean", "service");
         return metrics.page;

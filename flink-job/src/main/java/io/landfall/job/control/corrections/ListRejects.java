@@ -7,14 +7,14 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RejectedRows;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.preview.RejectsRequest;
-import io.landfall.engine.preview.WorkbookRequest;
+import io.landfall.drafting.preview.RejectsRequest;
+import io.landfall.drafting.preview.WorkbookRequest;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.ledger.KnownFiles;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 
 /** {@code rejects}: writes the rejected rows of a file to HDFS, for other programs. The bot asks its worker. */

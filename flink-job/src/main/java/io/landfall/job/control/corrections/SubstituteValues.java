@@ -10,13 +10,13 @@ import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ApplyContracts;
-import io.landfall.engine.correction.SubstituteValue;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.landing.CommandLog;
+import io.landfall.rows.correction.SubstituteValue;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Clock;
 

@@ -9,13 +9,13 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.source.CollectedInput;
 import io.landfall.contract.source.CollectedInputs;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.claim.ClaimCollected;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.List;
 

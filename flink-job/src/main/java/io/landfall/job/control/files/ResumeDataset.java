@@ -5,10 +5,10 @@ import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Handler;
 import io.landfall.job.control.order.Order;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 
 /** {@code resume}: hands out the files of a dataset again. Works for one whose contract is gone, too. */

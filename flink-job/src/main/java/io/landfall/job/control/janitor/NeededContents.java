@@ -1,6 +1,5 @@
 package io.landfall.job.control.janitor;
 
-import io.landfall.contract.internal.changes.ListedVersion;
 import io.landfall.contract.internal.deletion.ValueSearch.Fate;
 import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.contract.internal.history.DatasetState;
@@ -16,8 +15,9 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.generation.FileHistory;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.totals.changes.ListedVersion;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.LocalTime;

@@ -2,10 +2,10 @@ package io.landfall.job.control.janitor;
 
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
-import io.landfall.engine.hdfs.Hdfs.Child;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Words;
 import io.landfall.job.landing.Claims;
+import io.landfall.rows.hdfs.Hdfs.Child;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

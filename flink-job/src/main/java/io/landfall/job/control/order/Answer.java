@@ -5,7 +5,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.message.Message;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.Claims;
-import io.landfall.job.ledger.Committed;
+import io.landfall.job.ledger.log.Committed;
 import java.util.List;
 import java.util.stream.Stream;
 

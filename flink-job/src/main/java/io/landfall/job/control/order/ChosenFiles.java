@@ -8,7 +8,7 @@ import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.internal.upgrade.audit.LateAudit;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.history.KnownFile;
+import io.landfall.history.file.KnownFile;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.ledger.KnownFiles;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.landfall.job.landing.copy;
 
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.rows.hdfs.Hashes;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.List;

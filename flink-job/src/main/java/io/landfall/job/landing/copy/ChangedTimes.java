@@ -2,8 +2,8 @@ package io.landfall.job.landing.copy;
 
 import io.landfall.contract.internal.cloud.CloudFolder;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.arrival.ArrivalNotice.SettledFile;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

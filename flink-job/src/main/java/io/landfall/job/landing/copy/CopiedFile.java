@@ -4,8 +4,8 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.manifest.Inspection;
 import io.landfall.job.landing.ClaimedFile;
+import io.landfall.reading.landed.Inspection;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.landfall.job.landing.copy;
 
-import io.landfall.engine.hdfs.Hashes;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.hdfs.HdfsOutput;
-import io.landfall.engine.inspection.Witness;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.InboxReader.MountException;
 import io.landfall.job.landing.copy.Inputs.Input;
+import io.landfall.rows.hdfs.Hashes;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.hdfs.HdfsOutput;
+import io.landfall.rows.inspection.Witness;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;

@@ -1,9 +1,9 @@
 package io.landfall.job.landing.copy;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.manifest.Inspection;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.Inputs.Input;
+import io.landfall.reading.landed.Inspection;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.landfall.job.landing.copy;
 
 import io.landfall.contract.internal.cloud.CloudFolder;
 import io.landfall.contract.message.Message;
-import io.landfall.engine.hdfs.FileNameCodec;
-import io.landfall.engine.hdfs.Hashes;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
+import io.landfall.rows.hdfs.FileNameCodec;
+import io.landfall.rows.hdfs.Hashes;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,13 +1,13 @@
 package io.landfall.job.landing.copy;
 
 import io.landfall.contract.ledger.RawCopy;
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Witness;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.ClaimedFile;
 import io.landfall.job.landing.copy.InboxReader.InaccessibleException;
 import io.landfall.job.landing.copy.Inputs.Input;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.inspection.Witness;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.landfall.job.landing.copy;
 
 import io.landfall.contract.layout.FileRef;
-import io.landfall.engine.inspection.InspectContent;
-import io.landfall.engine.inspection.LayoutProof;
-import io.landfall.engine.manifest.Inspection;
 import io.landfall.format.source.Original;
+import io.landfall.reading.landed.Inspection;
+import io.landfall.rows.inspection.InspectContent;
+import io.landfall.rows.inspection.LayoutProof;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;

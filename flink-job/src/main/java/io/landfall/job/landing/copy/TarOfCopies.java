@@ -1,7 +1,7 @@
 package io.landfall.job.landing.copy;
 
 import io.landfall.contract.json.Json;
-import io.landfall.engine.hdfs.Hashes;
+import io.landfall.rows.hdfs.Hashes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

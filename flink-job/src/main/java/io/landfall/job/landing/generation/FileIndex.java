@@ -3,7 +3,7 @@ package io.landfall.job.landing.generation;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.landfall.job.landing.generation;
 
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package io.landfall.job.landing.generation;
 
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.LostFile;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,11 +2,11 @@ package io.landfall.job.landing.unit;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.Layout;
-import io.landfall.engine.date.DatedFile;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.copy.CopyFiles;
+import io.landfall.reading.date.DatedFile;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,10 +3,10 @@ package io.landfall.job.landing.unit;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.reading.TableLayout;
-import io.landfall.engine.manifest.LandedFile;
-import io.landfall.engine.manifest.Manifest.Split;
-import io.landfall.engine.validation.RuleScreen;
 import io.landfall.format.csv.RecordRange;
+import io.landfall.reading.landed.LandedFile;
+import io.landfall.rows.manifest.Manifest.Split;
+import io.landfall.rows.validation.RuleScreen;
 import java.util.ArrayList;
 import java.util.List;
 

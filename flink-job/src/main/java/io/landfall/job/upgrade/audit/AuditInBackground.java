@@ -1,8 +1,8 @@
 package io.landfall.job.upgrade.audit;
 
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.config.JobSettings;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.landfall.job.upgrade.audit;
 
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.config.JobContracts;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Clock;

@@ -2,8 +2,8 @@ package io.landfall.job.upgrade.migration;
 
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.landing.generation.FileHistory;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.text.Sha256;
-import io.landfall.engine.hdfs.Hdfs;
 import io.landfall.job.RunningJob;
 import io.landfall.job.arrival.ArrivalNotice.SettlingFile;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.copy.Inputs.Input;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

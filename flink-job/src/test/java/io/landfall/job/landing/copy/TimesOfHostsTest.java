@@ -2,9 +2,9 @@ package io.landfall.job.landing.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.engine.hdfs.Hdfs;
-import io.landfall.engine.inspection.Witness;
 import io.landfall.job.landing.copy.Inputs.Input;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.inspection.Witness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

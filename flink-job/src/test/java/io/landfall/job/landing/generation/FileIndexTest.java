@@ -8,7 +8,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.Ledger;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.Sha256;
-import io.landfall.engine.hdfs.Hdfs;
+import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.landfall.bench.measure;
 
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.internal.runtime.Polling;
+import io.landfall.totals.jdbc.Queries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

@@ -3,7 +3,7 @@ package io.landfall.bench.result;
 import io.landfall.bench.contestant.RuleSql;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.jdbc.Queries;
+import io.landfall.totals.jdbc.Queries;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package io.landfall.chaos.oracle;
 
 import io.landfall.chaos.files.PlannedFile;
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.contract.settings.Setting;
 import io.landfall.local.system.LocalSettings;
+import io.landfall.totals.jdbc.Queries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

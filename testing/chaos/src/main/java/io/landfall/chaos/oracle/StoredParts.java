@@ -1,9 +1,9 @@
 package io.landfall.chaos.oracle;
 
 import io.landfall.contract.hdfs.WebHdfs;
-import io.landfall.contract.internal.jdbc.Queries;
 import io.landfall.samples.SampleError;
 import io.landfall.samples.SampleRow;
+import io.landfall.totals.jdbc.Queries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

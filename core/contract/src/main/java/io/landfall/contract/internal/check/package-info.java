@@ -1,4 +1,4 @@
-/** The checks of a file as people and programs see them. Internal: it may change in any release. */
+/** The checks of a file, as a list for people and for programs. */
 @NullMarked
 package io.landfall.contract.internal.check;
 

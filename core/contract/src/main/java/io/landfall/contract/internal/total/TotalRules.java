@@ -289,7 +289,7 @@ public final class TotalRules {
     }
 
     /** The last day of each sender's snapshots, by the sender's id. */
-    Map<String, LocalDate> lastDays(Collection<Version> versions) {
+    public Map<String, LocalDate> lastDays(Collection<Version> versions) {
         Map<String, LocalDate> last = new TreeMap<>();
         versions.forEach(version ->
                 last.merge(version.sender(), day(version), (one, other) -> one.isAfter(other) ? one : other));

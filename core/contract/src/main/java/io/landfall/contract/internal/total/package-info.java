@@ -1,4 +1,4 @@
-/** How every reader adds up a dataset, and what stands beside a total. Internal: it may change in any release. */
+/** The rules by which each column of a dataset is added up. */
 @NullMarked
 package io.landfall.contract.internal.total;
 

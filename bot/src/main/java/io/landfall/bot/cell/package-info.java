@@ -1,5 +1,0 @@
-/** One row in its sheet with its corrections, and the spellings of a column. */
-@NullMarked
-package io.landfall.bot.cell;
-
-import org.jspecify.annotations.NullMarked;

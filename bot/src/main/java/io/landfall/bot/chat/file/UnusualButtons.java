@@ -1,0 +1,89 @@
+package io.landfall.bot.chat.file;
+
+import io.landfall.bot.chat.command.ButtonAction;
+import io.landfall.bot.chat.command.ButtonCall;
+import io.landfall.bot.chat.outgoing.Button;
+import io.landfall.bot.chat.outgoing.Content;
+import io.landfall.bot.chat.outgoing.OutgoingMessages;
+import io.landfall.bot.control.PendingCommand;
+import io.landfall.bot.control.PendingCommands;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.file.FileAddress;
+import io.landfall.bot.state.file.FileState;
+import io.landfall.bot.state.file.FileStates;
+import io.landfall.bot.text.HtmlText;
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Role;
+import io.landfall.contract.command.Verb;
+import io.landfall.contract.layout.FileRef;
+import java.util.List;
+import java.util.Optional;
+
+/** The buttons under a file that looks unusual, and the action of the one that withdraws it. That one asks first. */
+public final class UnusualButtons implements ButtonAction {
+    static final String FINE = "fine";
+    private static final String WRONG = "wrong";
+    private static final String SURE = ":sure";
+
+    private final FileStates files;
+    private final PendingCommands commands;
+    private final OutgoingMessages messages;
+
+    /** Takes its parts. */
+    public UnusualButtons(FileStates files, PendingCommands commands, OutgoingMessages messages) {
+        this.files = files;
+        this.commands = commands;
+        this.messages = messages;
+    }
+
+    static List<List<Button>> of(FileState state, Texts texts) {
+        String key = state.file().key();
+        return state.needsConfirmation()
+                ? List.of(List.of(
+                        new Button(texts.get("unusual.confirm"), FINE + ":" + key),
+                        new Button(texts.get("withdraw"), WRONG + ":" + key)))
+                : List.of();
+    }
+
+    @Override
+    public String word() {
+        return WRONG;
+    }
+
+    @Override
+    public Role role() {
+        return Verb.WITHDRAW.role();
+    }
+
+    @Override
+    public String press(Transaction transaction, ButtonCall press) {
+        Optional<FileRef> file = files.find(transaction, press)
+                .filter(FileState::needsConfirmation)
+                .map(FileState::file);
+        if (file.isEmpty()) {
+            return press.texts().get("unusual.over");
+        }
+        messages.put(
+                transaction, press.asCommand().messageKey(), press.chatId(), reply(transaction, press, file.get()));
+        return "";
+    }
+
+    private Content.Text reply(Transaction transaction, ButtonCall press, FileRef file) {
+        Texts texts = press.texts();
+        String words = "/" + Verb.WITHDRAW.word() + " " + file.dataset() + " " + file.name();
+        if (press.argument().endsWith(SURE)) {
+            return commands.publish(
+                    transaction,
+                    press.asCommand(),
+                    FileAddress.request(Verb.WITHDRAW, file).with(Argument.REASON, texts.get("unusual.reason")),
+                    PendingCommand.of(words));
+        }
+        return new Content.Text(
+                new HtmlText(texts)
+                        .say("sure", words, texts.said(Verb.WITHDRAW.purpose()))
+                        .markup(),
+                List.of(List.of(new Button(texts.get("yes"), WRONG + ":" + file.key() + SURE))),
+                false);
+    }
+}

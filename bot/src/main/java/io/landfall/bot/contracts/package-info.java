@@ -1,5 +1,0 @@
-/** The pages of datasets: contracts in words, and proposed ones. */
-@NullMarked
-package io.landfall.bot.contracts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Deleting a dataset: its page, and what the bot hides and forgets. */
-@NullMarked
-package io.landfall.bot.deletion;
-
-import org.jspecify.annotations.NullMarked;

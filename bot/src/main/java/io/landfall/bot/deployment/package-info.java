@@ -1,5 +1,0 @@
-/** Redeploys of the streaming job. */
-@NullMarked
-package io.landfall.bot.deployment;
-
-import org.jspecify.annotations.NullMarked;

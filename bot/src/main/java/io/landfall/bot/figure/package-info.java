@@ -1,5 +1,0 @@
-/** The values of named figures on the pages. */
-@NullMarked
-package io.landfall.bot.figure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Fills the bot's tables of files from the state of each dataset and its ledger entries. */
-@NullMarked
-package io.landfall.bot.file.cache;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The chat message of each file, which moves forward with its stages, and its buttons. */
-@NullMarked
-package io.landfall.bot.file.chat;
-
-import org.jspecify.annotations.NullMarked;

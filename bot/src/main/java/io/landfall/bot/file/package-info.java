@@ -1,5 +1,0 @@
-/** What the bot knows of each file, from the events of its stages. */
-@NullMarked
-package io.landfall.bot.file;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The pages on which people build, schedule, download and upload report forms. */
-@NullMarked
-package io.landfall.bot.form;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The page with the changes of a dataset, and what people do with a change or a version. */
-@NullMarked
-package io.landfall.bot.history;
-
-import org.jspecify.annotations.NullMarked;

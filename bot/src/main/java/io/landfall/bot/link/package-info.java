@@ -1,5 +1,0 @@
-/** The link of a sender, which opens their own page and nothing else. */
-@NullMarked
-package io.landfall.bot.link;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The state of the inbox's mount. */
-@NullMarked
-package io.landfall.bot.mount;
-
-import org.jspecify.annotations.NullMarked;

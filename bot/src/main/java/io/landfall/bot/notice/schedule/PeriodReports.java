@@ -1,0 +1,230 @@
+package io.landfall.bot.notice.schedule;
+
+import io.landfall.bot.chat.outgoing.OutgoingEvents;
+import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.database.Transaction;
+import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.bot.state.dataset.Histories;
+import io.landfall.bot.state.file.FileGroup;
+import io.landfall.bot.state.file.FileStates;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.CalendarPeriod;
+import io.landfall.contract.internal.history.ClosedPeriod;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.total.Days;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.ledger.LedgerFiles;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the changes of datasets with {@code onChange}, and has their periods reported when no more files are on their way.
+ * A closed period of any dataset is reported at once, and again after each acceptance.
+ */
+public final class PeriodReports {
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodReports.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** How long no further change must come after a single one. */
+    private static final Duration SHORT_REST = Duration.ofSeconds(2);
+
+    /** The same while files keep coming, as from a folder that is synchronised. */
+    private static final Duration LONG_REST = Duration.ofSeconds(30);
+
+    /** A dataset that never rests is reported so often. */
+    private static final Duration MAX_DELAY = Duration.ofHours(1);
+
+    private final Database database;
+    private final Datasets datasets;
+    private final Histories histories;
+    private final LedgerFiles hdfs;
+    private final FileStates files;
+    private final Clock clock;
+    private final Moments moments = new Moments();
+    private final AutomaticReports reports;
+    private final Map<String, Map<ClosedPeriod, Boolean>> seenClosed = new HashMap<>();
+    private final Map<String, Seen> seen = new HashMap<>();
+
+    /**
+     * The newest change of a dataset.
+     *
+     * @param versions how many the dataset has, by which an arrival is recognised
+     * @param arrival when the last one was seen
+     * @param first when the oldest change that is not reported was seen
+     * @param due when it is reported, unless another one follows; empty once it is
+     */
+    private record Seen(long number, int versions, Instant arrival, Instant first, Optional<Instant> due) {
+        private static final Seen NOTHING = new Seen(0, 0, Instant.EPOCH, Instant.EPOCH, Optional.empty());
+
+        private Seen then(DatasetState state, Instant now) {
+            if (state.number() == number) {
+                return this;
+            }
+            int count = state.versions().size();
+            boolean keepsComing = count > versions && now.isBefore(arrival.plus(LONG_REST));
+            Instant rested = now.plus(keepsComing ? LONG_REST : SHORT_REST);
+            return new Seen(
+                    state.number(),
+                    count,
+                    count > versions ? now : arrival,
+                    due.isPresent() ? first : now,
+                    Optional.of(due.filter(rested::isBefore).orElse(rested)));
+        }
+
+        private Seen dueAt(Optional<Instant> time, Instant now) {
+            return new Seen(number, versions, arrival, now, time);
+        }
+    }
+
+    /** Takes its parts. */
+    public PeriodReports(
+            Database database,
+            Datasets datasets,
+            Histories histories,
+            LedgerFiles hdfs,
+            OutgoingEvents events,
+            FileStates files,
+            Clock clock) {
+        this.database = database;
+        this.datasets = datasets;
+        this.histories = histories;
+        this.hdfs = hdfs;
+        this.files = files;
+        this.clock = clock;
+        this.reports = new AutomaticReports(events, files, moments);
+    }
+
+    /** Looks once; returns when to look again. One dataset that can't be read does not hold up the others. */
+    public Duration look() {
+        for (var dataset : datasets.all()) {
+            datasets.contract(dataset.dataset()).ifPresent(this::reportClosed);
+            datasets.contract(dataset.dataset())
+                    .filter(contract -> contract.report()
+                            .filter(report -> report.when().onChange())
+                            .isPresent())
+                    .ifPresent(contract -> look(contract, clock.instant()));
+        }
+        return INTERVAL;
+    }
+
+    /** Begins the ids of the commands for the reports of a period. */
+    public static String commandPrefix(DatasetContract contract, CalendarPeriod period) {
+        return AutomaticReports.periodPrefix(contract, days(period));
+    }
+
+    private static Days days(CalendarPeriod period) {
+        return new Days(period.first(), period.last());
+    }
+
+    private void reportClosed(DatasetContract contract) {
+        String dataset = contract.dataset();
+        Map<ClosedPeriod, Boolean> closed =
+                histories.read(dataset, state -> reportable(state, contract)).orElse(Map.of());
+        if (closed.equals(seenClosed.getOrDefault(dataset, Map.of()))) {
+            return;
+        }
+        Instant now = clock.instant();
+        database.change(transaction -> {
+            Set<String> reported = Set.copyOf(moments.names(transaction, "closed:" + dataset + ":"));
+            closed.forEach((each, hasWaiting) -> {
+                String prefix = "closed:" + dataset + ":" + each.period().id() + ":";
+                // A report that names waiting files is made once more when all of them are refused.
+                String state = each.revised() + (hasWaiting ? ":waiting" : "");
+                if (!reported.contains(prefix + each.revised()) && !reported.contains(prefix + state)) {
+                    keep(transaction, prefix, state, now);
+                    reports.closedPeriod(transaction, contract, days(each.period()), now);
+                }
+            });
+        });
+        seenClosed.put(dataset, closed);
+    }
+
+    /** The closed periods that await no new rows, each with whether a file of it waits for an answer. */
+    private static Map<ClosedPeriod, Boolean> reportable(DatasetState state, DatasetContract contract) {
+        Map<ClosedPeriod, Boolean> periods = new LinkedHashMap<>();
+        for (ClosedPeriod each : state.closed()) {
+            if (each.rereading().isEmpty()) {
+                TotalRules rules = TotalRules.of(contract);
+                periods.put(
+                        each,
+                        state.doubted().stream()
+                                .anyMatch(version -> version.status() == Status.WAITING
+                                        && rules.touches(version, days(each.period()))));
+            }
+        }
+        return periods;
+    }
+
+    private void look(DatasetContract contract, Instant now) {
+        String dataset = contract.dataset();
+        Seen before = seen.getOrDefault(dataset, Seen.NOTHING);
+        Seen known = histories.read(dataset, state -> before.then(state, now)).orElse(before);
+        seen.put(dataset, known);
+        if (known.due().isEmpty()
+                || (now.isBefore(known.first().plus(MAX_DELAY))
+                        && (now.isBefore(known.due().get()) || isWorking(dataset)))) {
+            return;
+        }
+        try {
+            report(contract, known.number(), now);
+            seen.put(dataset, known.dueAt(Optional.empty(), now));
+        } catch (IOException e) {
+            LOG.warn("the changes of {} can't be read; trying again in {} s", dataset, LONG_REST.toSeconds(), e);
+            seen.put(dataset, known.dueAt(Optional.of(now.plus(LONG_REST)), now));
+        }
+    }
+
+    private boolean isWorking(String dataset) {
+        return database.inTransaction(files::counts)
+                        .getOrDefault(dataset, Map.of())
+                        .getOrDefault(FileGroup.WORKING, 0)
+                > 0;
+    }
+
+    private void report(DatasetContract contract, long newest, Instant now) throws IOException {
+        String dataset = contract.dataset();
+        String prefix = "reported:" + dataset + ":";
+        long reported = database.inTransaction(transaction -> moments.names(transaction, prefix)).stream()
+                .mapToLong(name -> Long.parseLong(name.substring(prefix.length())))
+                .max()
+                .orElse(0);
+        ChangedPeriods periods = new ChangedPeriods(contract);
+        History history = new History(hdfs, dataset);
+        boolean isFirst = !database.inTransaction(transaction -> reports.hasAskedForPeriods(transaction, contract));
+        for (long number = newest; number > reported && !(isFirst && periods.isBacklog()); number--) {
+            history.change(number).ifPresent(periods::add);
+        }
+        Predicate<Days> isReported =
+                database.inTransaction(transaction -> reports.reportedPeriods(transaction, contract));
+        List<Days> due = histories
+                .read(
+                        dataset,
+                        state -> periods.reports(state, isFirst, isReported).stream()
+                                .filter(days -> state.closed().stream()
+                                        .noneMatch(each -> days(each.period()).equals(days)))
+                                .toList())
+                .orElseThrow();
+        database.change(transaction -> {
+            keep(transaction, prefix, Long.toString(newest), now);
+            due.forEach(days -> reports.period(transaction, contract, days, now));
+        });
+    }
+
+    private void keep(Transaction transaction, String prefix, String state, Instant now) {
+        moments.names(transaction, prefix).forEach(name -> moments.remove(transaction, name));
+        moments.keep(transaction, prefix + state, now);
+    }
+}

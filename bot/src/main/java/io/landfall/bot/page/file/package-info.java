@@ -1,0 +1,5 @@
+/** The web pages of files. */
+@NullMarked
+package io.landfall.bot.page.file;
+
+import org.jspecify.annotations.NullMarked;

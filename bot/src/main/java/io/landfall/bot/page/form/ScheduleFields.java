@@ -1,0 +1,77 @@
+package io.landfall.bot.page.form;
+
+import io.landfall.bot.text.Texts;
+import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.ReportPeriod;
+import java.time.DayOfWeek;
+import java.time.LocalTime;
+import java.time.format.TextStyle;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The times of a schedule as the page shows them.
+ *
+ * @param every one of {@link #EVERY}
+ * @param day of the month, up to 28
+ * @param weekday from 1 for Monday
+ */
+public record ScheduleFields(String every, int day, int weekday, LocalTime time) {
+    /** How often a report can be made. */
+    public static final List<String> EVERY = List.of("never", "day", "week", "month", "quarter", "year");
+
+    private static final Pattern CRON = Pattern.compile("(\\d+) (\\d+) (\\d+|\\*) (\\*|1|1,4,7,10) ([1-7*])");
+
+    /** Reads what {@link #cron} wrote; anything else is shown as "never". */
+    public static ScheduleFields of(String cron) {
+        Matcher parts = CRON.matcher(cron);
+        if (!parts.matches()) {
+            return new ScheduleFields("never", 5, 1, LocalTime.of(9, 0));
+        }
+        return EVERY.stream()
+                .map(every -> new ScheduleFields(
+                        every,
+                        Integer.parseInt(parts.group(3).replace('*', '1')),
+                        Integer.parseInt(parts.group(5).replace('*', '1')),
+                        LocalTime.of(Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(1)))))
+                .filter(fields -> fields.cron().equals(cron))
+                .findFirst()
+                .orElseGet(() -> of(""));
+    }
+
+    String cron() {
+        String at = time.getMinute() + " " + time.getHour() + " ";
+        return switch (every) {
+            case "day" -> at + "* * *";
+            case "week" -> at + "* * " + weekday;
+            case "month" -> at + day + " * *";
+            case "quarter" -> at + day + " 1,4,7,10 *";
+            case "year" -> at + day + " 1 *";
+            default -> "";
+        };
+    }
+
+    /** A day of the week for people. */
+    public static String nameOf(int weekday, Texts texts) {
+        return DayOfWeek.of(weekday).getDisplayName(TextStyle.FULL_STANDALONE, Locale.forLanguageTag(texts.language()));
+    }
+
+    /** Period and times of a schedule for people. */
+    public static String describe(FormSchedule schedule, Texts texts) {
+        ScheduleFields fields = of(schedule.cron());
+        ReportPeriod period = schedule.period();
+        return (period.kind() == ReportPeriod.Kind.DAYS
+                        ? period.from().map(texts::day).orElse("") + " … "
+                                + period.to().map(texts::day).orElse("")
+                        : texts.get("forms.period." + period.kind()))
+                + " · " + texts.get("forms.every." + fields.every())
+                + switch (fields.every()) {
+                    case "never", "day" -> "";
+                    case "week" -> ", " + nameOf(fields.weekday(), texts);
+                    default -> ", " + texts.get("forms.on-day", fields.day());
+                }
+                + (schedule.cron().isEmpty() ? "" : ", " + fields.time() + " " + schedule.zone());
+    }
+}

@@ -1,0 +1,10 @@
+package io.landfall.bot.page.server;
+
+import io.javalin.router.JavalinDefaultRoutingApi;
+
+/** Pages and actions of one feature. */
+@FunctionalInterface
+public interface WebFeature {
+    /** Adds its routes. */
+    void addTo(JavalinDefaultRoutingApi routes);
+}

@@ -1,5 +1,0 @@
-/** How admins let people in, and out again. */
-@NullMarked
-package io.landfall.bot.people;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The page on which periods are closed and reopened, and held changes are accepted. */
-@NullMarked
-package io.landfall.bot.period;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Who may use Landfall, what they may do, and what they did. */
-@NullMarked
-package io.landfall.bot.person;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The receipts that senders get for their files. */
-@NullMarked
-package io.landfall.bot.receipt;
-
-import org.jspecify.annotations.NullMarked;

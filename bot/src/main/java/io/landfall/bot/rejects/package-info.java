@@ -1,5 +1,0 @@
-/** The page on which rejected rows are corrected or dropped. */
-@NullMarked
-package io.landfall.bot.rejects;
-
-import org.jspecify.annotations.NullMarked;

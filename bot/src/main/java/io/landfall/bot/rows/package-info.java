@@ -1,5 +1,0 @@
-/** The page Rows: the rows of a dataset in a grid, with their totals and downloads. */
-@NullMarked
-package io.landfall.bot.rows;
-
-import org.jspecify.annotations.NullMarked;

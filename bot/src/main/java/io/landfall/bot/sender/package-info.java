@@ -1,5 +1,0 @@
-/** The owner's pages about senders: who has delivered, and how each is reached. */
-@NullMarked
-package io.landfall.bot.sender;
-
-import org.jspecify.annotations.NullMarked;

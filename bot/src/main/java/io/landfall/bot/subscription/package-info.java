@@ -1,5 +1,0 @@
-/** Which chats get messages about which datasets, as people choose. */
-@NullMarked
-package io.landfall.bot.subscription;
-
-import org.jspecify.annotations.NullMarked;

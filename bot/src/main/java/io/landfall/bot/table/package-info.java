@@ -1,5 +1,0 @@
-/** Questions about the rows that count. */
-@NullMarked
-package io.landfall.bot.table;
-
-import org.jspecify.annotations.NullMarked;

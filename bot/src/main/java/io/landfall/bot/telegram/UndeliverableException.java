@@ -1,9 +1,0 @@
-package io.landfall.bot.telegram;
-
-/** A document that must not be or can't be sent to Telegram, now or later. */
-public final class UndeliverableException extends Exception {
-    /** Takes the reason. */
-    public UndeliverableException(String message) {
-        super(message);
-    }
-}

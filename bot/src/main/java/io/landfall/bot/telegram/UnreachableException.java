@@ -1,9 +1,0 @@
-package io.landfall.bot.telegram;
-
-/** Telegram could not be asked; another try may succeed. */
-public final class UnreachableException extends Exception {
-    /** Takes the reason. */
-    public UnreachableException(String message, Throwable cause) {
-        super(message, cause);
-    }
-}

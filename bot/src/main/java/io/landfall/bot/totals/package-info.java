@@ -1,5 +1,0 @@
-/** The rows of a dataset, added up by sender and period. */
-@NullMarked
-package io.landfall.bot.totals;
-
-import org.jspecify.annotations.NullMarked;

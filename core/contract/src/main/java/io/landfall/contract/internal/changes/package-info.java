@@ -1,5 +1,0 @@
-/** The changes of a dataset as the page and the command line list them. Internal: it carries no promise. */
-@NullMarked
-package io.landfall.contract.internal.changes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Small queries over JDBC. Internal: it may change in any release. */
-@NullMarked
-package io.landfall.contract.internal.jdbc;
-
-import org.jspecify.annotations.NullMarked;

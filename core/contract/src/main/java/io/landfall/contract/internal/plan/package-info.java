@@ -1,5 +1,0 @@
-/** The lines and figures of a built report, for its preview and its documents alike. */
-@NullMarked
-package io.landfall.contract.internal.plan;
-
-import org.jspecify.annotations.NullMarked;

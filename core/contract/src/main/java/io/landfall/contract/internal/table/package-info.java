@@ -1,5 +1,0 @@
-/** The writers of rows as CSV and as workbooks. Internal: it may change in any release. */
-@NullMarked
-package io.landfall.contract.internal.table;
-
-import org.jspecify.annotations.NullMarked;

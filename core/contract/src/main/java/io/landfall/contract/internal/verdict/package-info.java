@@ -1,5 +1,0 @@
-/** What the limits of a contract found in a run. The SQL step computes it; all others only read it. */
-@NullMarked
-package io.landfall.contract.internal.verdict;
-
-import org.jspecify.annotations.NullMarked;

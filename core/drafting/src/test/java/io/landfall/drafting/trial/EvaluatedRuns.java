@@ -1,0 +1,83 @@
+package io.landfall.drafting.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.Part;
+import io.landfall.contract.message.Message;
+import io.landfall.drafting.trial.ContractTrial.SourceFile;
+import io.landfall.reading.landed.LandedFile;
+import io.landfall.reading.layout.Reading;
+import io.landfall.rows.hdfs.Hdfs;
+import io.landfall.rows.inspection.InspectContent;
+import io.landfall.rows.manifest.Corrections;
+import io.landfall.rows.manifest.Manifest;
+import io.landfall.rows.manifest.SqlInputs;
+import io.landfall.rows.sql.ApplySql;
+import io.landfall.rows.sql.TypedFile;
+import io.landfall.rows.storage.FileResult;
+import io.landfall.rows.storage.ReadValues;
+import io.landfall.totals.verdict.ResultTable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Applies the SQL of contracts to texts. Like the job, and unlike a trial, it keeps one process for all files. */
+public final class EvaluatedRuns implements AutoCloseable {
+    private final Hdfs files;
+    private final ApplySql sql;
+    private int count;
+
+    /** The notes and the result tables of a file. */
+    public record Run(List<Message> notes, Map<ResultTable, List<Map<String, Optional<Object>>>> results) {}
+
+    public EvaluatedRuns(Path folder) throws IOException {
+        files = Hdfs.connect(Hdfs.scratchRoot(folder));
+        sql = new ApplySql(files, files, 1L << 30, Duration.ofMinutes(10));
+    }
+
+    public Run of(DatasetContract contract, String text) throws IOException, InterruptedException {
+        FileResult result = sql.apply(typed(contract, text), 1, rejected -> {}, work -> false);
+        assertThat(result.failure()).isEmpty();
+        List<Part> parts = result.ranges().stream()
+                .flatMap(range -> range.parts().stream())
+                .toList();
+        Map<ResultTable, List<Map<String, Optional<Object>>>> results = new EnumMap<>(ResultTable.class);
+        for (ResultTable table : ResultTable.values()) {
+            Optional<Part> part = parts.stream().filter(table::isIn).findFirst();
+            if (part.isPresent()) {
+                results.put(table, ReadValues.table(files, part.get()));
+            }
+        }
+        return new Run(result.warnings(), results);
+    }
+
+    /** Stores a text from several ranges, under a new name. */
+    TypedFile typed(DatasetContract contract, String text) throws IOException {
+        SourceFile file = Reading.file("run-" + count++, Reading.utf8(text));
+        LandedFile landed =
+                file.landed(contract, new InspectContent(contract, text.length() / 3L + 1).inspect(file.original()));
+        Manifest manifest = new Manifest(
+                UnitRef.of(landed.file()),
+                LocalDate.EPOCH,
+                contract.version(),
+                contract.sha256(),
+                file.arrivedAt(),
+                List.of(landed),
+                List.of(),
+                Optional.of(SqlInputs.now(contract.sql().orElseThrow(), files)));
+        FileResult stored = SqlTrial.typed(contract, file, landed, Corrections.NONE, files, batch -> {});
+        return new TypedFile(manifest, landed, contract, file.original(), stored);
+    }
+
+    @Override
+    public void close() throws IOException {
+        sql.close();
+    }
+}

@@ -1,0 +1,74 @@
+package io.landfall.history.comparison;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.total.FormFormulas;
+import io.landfall.reading.check.FormCells;
+import io.landfall.rows.stored.Block;
+import io.landfall.rows.stored.Cells;
+import io.landfall.rows.stored.Micros;
+import io.landfall.rows.stored.MonthSums;
+import io.landfall.rows.stored.RowShape;
+import java.math.BigDecimal;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects the stored rows of a file as forms: one for each period and title. */
+final class StoredForms {
+    private final RowShape shape;
+    private final FormFormulas formulas;
+    private final Map<Key, Map<String, FormCells.Line>> forms = new LinkedHashMap<>();
+    private boolean repeatsLines;
+
+    private record Key(long time, String title) {}
+
+    StoredForms(RowShape shape, FormFormulas formulas) {
+        this.shape = shape;
+        this.formulas = formulas;
+    }
+
+    void add(Block block) {
+        DatasetContract contract = formulas.rules().contract();
+        List<String> numbers = FormFormulas.numbers(contract);
+        List<Cells> values = shape.cells(block, numbers);
+        List<Cells> names =
+                shape.cells(block, formulas.rules().form().orElseThrow().by());
+        List<Cells> titles = shape.cells(block, contract.reading().fromTitle().keySet());
+        long[] times = shape.times(block);
+        for (int row = 0; row < block.size(); row++) {
+            Map<String, BigDecimal> figures = new HashMap<>();
+            for (int column = 0; column < numbers.size(); column++) {
+                if (!values.get(column).missing[row]) {
+                    figures.put(numbers.get(column), MonthTotals.number(values.get(column), row));
+                }
+            }
+            String line = formulas.declared(MonthSums.unit(names, row));
+            FormCells.Line before = forms.computeIfAbsent(
+                            new Key(times[row], MonthSums.unit(titles, row)), any -> new HashMap<>())
+                    .putIfAbsent(line, new FormCells.Line(block.rowNumbers()[row], figures));
+            repeatsLines |= before != null && !figures.isEmpty();
+        }
+    }
+
+    List<FormCells> result(boolean hasAllRows) {
+        Set<String> declared = Set.copyOf(formulas.lines());
+        List<FormCells> all = new ArrayList<>();
+        forms.forEach((key, lines) -> all.add(new FormCells(
+                Optional.of(key.time())
+                        .filter(time -> time != Micros.NONE)
+                        .map(Micros::time)
+                        .map(YearMonth::from),
+                lines,
+                hasAllRows
+                        && !repeatsLines
+                        && lines.entrySet().stream()
+                                .allMatch(line -> declared.contains(line.getKey())
+                                        || line.getValue().figures().isEmpty()))));
+        return all;
+    }
+}

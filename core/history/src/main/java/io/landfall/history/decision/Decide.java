@@ -1,0 +1,310 @@
+package io.landfall.history.decision;
+
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.ClosedPeriod;
+import io.landfall.contract.internal.history.Closing;
+import io.landfall.contract.internal.history.DatasetState;
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.message.Message;
+import io.landfall.rows.series.Rules;
+import java.io.IOException;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The one function that says what counts: a state and some steps give a change with its exact effect. The state is left as it is,
+ * so a preview is a change that no one commits.
+ */
+public final class Decide {
+    private final Rules rules;
+    private final VersionRows rows;
+    private final Displacement displacement;
+    private final Succession succession;
+    private final Admission admission;
+    private final Sightings sightings;
+    private final Interventions interventions;
+    private final Effects effects;
+    private final ClosedRows closed;
+
+    public Decide(Rules rules, VersionRows rows) {
+        this.rules = rules;
+        this.rows = rows;
+        this.displacement = new Displacement(rules, rows);
+        this.succession = new Succession(rules, rows, displacement);
+        this.admission = new Admission(rules, rows, displacement, succession);
+        this.sightings = new Sightings(rules, displacement, admission, succession);
+        this.interventions = new Interventions(displacement, admission, new Revival(rules, displacement, succession));
+        this.closed = new ClosedRows(rules, rows);
+        this.effects = new Effects(rules, rows);
+    }
+
+    /**
+     * What is known of a file before it is read.
+     *
+     * @param sender the id that its path gives, or empty
+     * @param date the date that its path gives, if the contract takes it from there
+     */
+    public record Sighting(FileRef file, String sha256, String variant, String sender, Optional<LocalDateTime> date) {}
+
+    /** The versions with a file's bytes that it may repeat. */
+    public static List<Version> repeatable(DatasetState state, Rules rules, FileRef file, String sha256) {
+        return Sightings.repeatable(new Pending(state), rules, file, sha256);
+    }
+
+    /** The version that a file repeats, so that it need not be read. */
+    public static Optional<Version> known(DatasetState state, Rules rules, Sighting seen) {
+        return Sightings.known(new Pending(state), rules, seen);
+    }
+
+    /** The next change. Arrivals of one unit should come in the {@linkplain Rules#order order} of their versions. */
+    public Change change(DatasetState state, Change.Cause cause, List<? extends Step> steps)
+            throws IOException, ImpossibleStepException {
+        rows.takeAsLost(notAwaited(state, cause, steps));
+        try {
+            return decide(state, cause, steps);
+        } finally {
+            rows.takeAsLost(any -> false);
+        }
+    }
+
+    /**
+     * What comes by itself waits for a missing block, unless it replaces those very rows. What people and the janitor order never
+     * waits, or they could not end the wait.
+     */
+    private static Predicate<Version.Stored> notAwaited(
+            DatasetState state, Change.Cause cause, List<? extends Step> steps) {
+        Set<Version.Stored> replaced = new HashSet<>();
+        boolean waits = cause.kind() == Change.Kind.ADOPTION;
+        for (Step step : steps) {
+            if (step instanceof Step.Reread reread) {
+                state.version(reread.id()).map(Version::stored).ifPresent(replaced::add);
+            }
+            waits |= step instanceof Step.Arrive
+                    || step instanceof Step.Repeat
+                    || step instanceof Step.Reread
+                    || (step instanceof Step.Review && cause.kind() == Change.Kind.REVIEW);
+        }
+        return waits ? replaced::contains : any -> true;
+    }
+
+    private Change decide(DatasetState state, Change.Cause cause, List<? extends Step> steps)
+            throws IOException, ImpossibleStepException {
+        Pending before = new Pending(state);
+        Pending pending = before.fork();
+        ClosingGuard guard = new ClosingGuard(state, cause, closed, (fork, step) -> take(fork, step, cause));
+        for (Step step : steps) {
+            guard.take(pending, step);
+        }
+        WaitingCorrections.endOutdated(before, pending);
+        Pending reviewed = guard.guarded(pending);
+        reviewAccepted(state, before, reviewed, pending.touched());
+        guard.pass(pending, reviewed);
+        List<Version> versions = pending.touched().stream()
+                .map(pending::get)
+                .filter(version -> !state.version(version.id()).equals(Optional.of(version)))
+                .toList();
+        List<Change.Rows> single = pending.touched().stream()
+                .filter(id -> !pending.ended(id).equals(state.ended(id))
+                        || !pending.lost(id).equals(state.lost(id)))
+                .map(id -> new Change.Rows(
+                        id,
+                        pending.ended(id).minus(state.ended(id)),
+                        state.ended(id).minus(pending.ended(id)),
+                        pending.lost(id).minus(state.lost(id))))
+                .toList();
+        return new Change(
+                state.number() + 1,
+                cause,
+                rules.contract().sha256(),
+                List.of(),
+                versions,
+                versions.stream()
+                        .flatMap(version -> state.version(version.id()).stream())
+                        .toList(),
+                single,
+                pending.touchedPlaces().stream()
+                        .filter(place -> !state.place(place.file().fileId()).equals(Optional.of(place)))
+                        .toList(),
+                cause.kind() == Change.Kind.ADOPTION ? Effect.NONE : effects.of(before, pending),
+                guard.result(pending));
+    }
+
+    /** The rows that count in each closed period after some steps, as if they were added. */
+    public List<Closing.Move> closedRows(DatasetState state, Change.Cause cause, List<Step> steps)
+            throws IOException, ImpossibleStepException {
+        Pending pending = new Pending(state).fork();
+        for (Step step : steps) {
+            take(pending, step, cause);
+        }
+        List<Closing.Move> all = new ArrayList<>();
+        for (ClosedPeriod each : state.closed()) {
+            all.add(new Closing.Move(each.period(), closed.content(pending, each.period())));
+        }
+        return all;
+    }
+
+    /**
+     * The waiting versions whose questions a change may have outdated, the earliest first. They need a {@link Step.Review}, in a
+     * change of its own, since it may accept them.
+     *
+     * @param state with the change in it
+     */
+    public List<Version> outdated(DatasetState state, Change change) {
+        Set<String> touched = new HashSet<>();
+        change.versions().stream()
+                .filter(version -> version.status() != Status.WAITING)
+                .forEach(version -> touched.add(version.id()));
+        change.before().stream()
+                .filter(version -> version.status() == Status.ACCEPTED)
+                .forEach(version -> touched.add(version.id()));
+        change.rows().forEach(rows -> touched.add(rows.version()));
+        Set<String> seen = seenAgain(state, change);
+        Set<String> asked = change.versions().stream().map(Version::id).collect(Collectors.toSet());
+        boolean isUndo = change.cause().kind() == Change.Kind.UNDO;
+        boolean affectsAll = change.cause().kind() == Change.Kind.CONTRACT
+                || change.closing().filter(news -> !news.reopened().isEmpty()).isPresent()
+                || !change.effect().equals(Effect.NONE);
+        return state.doubted().stream()
+                .filter(version -> version.status() == Status.WAITING && !(isUndo && asked.contains(version.id())))
+                .filter(version -> affectsAll
+                        || isAboutAny(version, touched)
+                        || seen.contains(version.id())
+                        || isAboutAny(version, seen))
+                .sorted(rules.order())
+                .toList();
+    }
+
+    /** The known versions that may have left the folder or returned, which their questions say. */
+    private static Set<String> seenAgain(DatasetState state, Change change) {
+        Set<String> ids = new HashSet<>();
+        if (change.cause().kind() == Change.Kind.FOLDER || change.cause().kind() == Change.Kind.ARRIVAL) {
+            for (Place place : change.places()) {
+                ids.add(place.version());
+                state.versionsAt(place.file().fileId()).forEach(version -> ids.add(version.id()));
+            }
+            change.versions().forEach(version -> ids.remove(version.id()));
+            change.before().forEach(version -> ids.add(version.id()));
+        }
+        return ids;
+    }
+
+    private void take(Pending pending, Step step, Change.Cause cause) throws IOException, ImpossibleStepException {
+        if (step instanceof Step.Arrive arrive) {
+            sightings.arrive(pending, arrive);
+        } else if (step instanceof Step.Repeat repeat) {
+            sightings.repeat(pending, repeat);
+        } else if (step instanceof Step.Reread reread) {
+            sightings.reread(pending, kept(pending, reread.id()), reread.version());
+        } else if (step instanceof Step.Close close) {
+            Sightings.close(pending, close);
+        } else if (step instanceof Step.Presence presence) {
+            sightings.presence(pending, presence, cause.at());
+        } else if (step instanceof Step.Recompare recompare) {
+            recompare(pending, recompare.facts(), cause.kind() == Change.Kind.ADOPTION);
+        } else if (step instanceof Step.Review review) {
+            admission.review(pending, kept(pending, review.version()).id(), review.lasting());
+        } else {
+            intervene(pending, step);
+        }
+    }
+
+    private void intervene(Pending pending, Step step) throws IOException, ImpossibleStepException {
+        if (step instanceof Step.Reply reply) {
+            kept(pending, reply.version());
+            admission.reply(pending, reply);
+        } else if (step instanceof Step.Ask ask) {
+            pending.find(ask.version()).ifPresent(version -> LostCorrections.ask(pending, version));
+        } else if (step instanceof Step.Confirm confirm) {
+            admission.confirm(pending, confirm.version());
+        } else if (step instanceof Step.Replace replace) {
+            interventions.replace(pending, kept(pending, replace.version()), kept(pending, replace.other()));
+        } else if (step instanceof Step.Restore restore) {
+            Optional<Version> erased = pending.find(restore.version()).filter(old -> old.status() == Status.ERASED);
+            if (erased.isPresent()) {
+                pending.put(Links.allowCopy(erased.get()));
+            } else {
+                interventions.restore(pending, kept(pending, restore.version()));
+            }
+        } else if (step instanceof Step.Withdraw withdraw) {
+            interventions.withdraw(pending, withdraw.path());
+        } else if (step instanceof Step.Return back) {
+            interventions.giveBack(pending, kept(pending, back.version()), back.how());
+        } else if (step instanceof Step.Undo undo) {
+            interventions.undo(pending, undo.change());
+        } else if (step instanceof Step.Expire expire) {
+            interventions.expire(pending, expire.before());
+        } else {
+            Step.Erase erase = (Step.Erase) step;
+            interventions.erase(pending, kept(pending, erase.version()), erase.status());
+        }
+    }
+
+    static Version kept(Pending pending, String id) throws ImpossibleStepException {
+        return pending.find(id)
+                .filter(version -> version.status() != Status.ERASED)
+                .orElseThrow(() -> new ImpossibleStepException(Message.of("doubt.not-kept")));
+    }
+
+    private void recompare(Pending pending, Map<String, Version.Facts> facts, boolean isAdoption) throws IOException {
+        facts.forEach((id, about) ->
+                pending.find(id).ifPresent(version -> pending.put(version.with(version.stored(), about))));
+        List<Version> accepted = pending.all(version -> version.status() == Status.ACCEPTED).stream()
+                .sorted(rules.order().reversed())
+                .toList();
+        for (Version version : accepted) {
+            displacement.recalculate(pending, version);
+        }
+        if (isAdoption) {
+            new ReleasedOverwrites(rules, rows, succession, pending).compare();
+        }
+        for (Version version : accepted) {
+            admission.review(pending, version.id(), Map.of());
+        }
+    }
+
+    /** Rows that count again may repeat others, and open doubts may have other effects now. Rows change only if they can be read again. */
+    private void reviewAccepted(DatasetState state, Pending before, Pending pending, Set<String> touched)
+            throws IOException {
+        Set<String> due = new LinkedHashSet<>();
+        for (String id : touched) {
+            Version version = pending.get(id);
+            boolean gains = before.find(id)
+                    .filter(old -> !old.stored().equals(version.stored())
+                            || !pending.counting(id).minus(before.counting(id)).isEmpty())
+                    .isPresent();
+            if (gains && pending.counts(version) && before.get(id).stored().equals(version.stored())) {
+                due.addAll(admission.doubtNewer(pending, version));
+            }
+            if (gains || version.decision().doubt().isPresent()) {
+                due.add(id);
+            }
+        }
+        state.doubted().stream()
+                .filter(version -> isAboutAny(version, touched))
+                .forEach(version -> due.add(version.id()));
+        for (String id : due) {
+            if (pending.accepted(id).isPresent()) {
+                admission.review(pending, id, Map.of());
+            }
+        }
+    }
+
+    private static boolean isAboutAny(Version version, Set<String> ids) {
+        return version.decision()
+                .doubt()
+                .filter(doubt -> doubt.others().stream().anyMatch(ids::contains))
+                .isPresent();
+    }
+}

@@ -1,0 +1,319 @@
+package io.landfall.history.decision;
+
+import io.landfall.contract.internal.history.Doubt.Answer;
+import io.landfall.contract.internal.history.Doubt.Topic;
+import io.landfall.contract.internal.history.Span;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtPolicy.Effect;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.message.Message;
+import io.landfall.history.decision.VersionRows.Shared;
+import io.landfall.rows.series.Revision;
+import io.landfall.rows.series.Rules;
+import java.io.IOException;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds where a version does not fit its series, or where the series would end rows that are not its sender's. */
+final class Overlaps {
+    private final Rules rules;
+    private final VersionRows rows;
+    private final Displacement displacement;
+    private final Succession succession;
+
+    Overlaps(Rules rules, VersionRows rows, Displacement displacement, Succession succession) {
+        this.rules = rules;
+        this.rows = rows;
+        this.displacement = displacement;
+        this.succession = succession;
+    }
+
+    /** Compares an accepted version with those that share its time, and that count or are news. */
+    List<Finding> inTime(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+        List<Finding> found = new ArrayList<>();
+        for (Version other : displacement.neighbours(pending, version)) {
+            boolean bothCount = pending.counts(version) && pending.counts(other);
+            if (!version.stored().file().wasCollected()
+                    && (bothCount || isNews.test(other))
+                    && Links.between(version, other).isEmpty()) {
+                misfit(pending, version, other, bothCount)
+                        .map(answer ->
+                                Finding.of(Topic.OVERLAP, other, other.stored().rows(), Effect.QUESTION, answer))
+                        .map(finding -> finding.recommended() == Answer.UPDATE && isNextExport(version, other)
+                                ? finding.withoutRecommendation()
+                                : finding)
+                        .ifPresent(found::add);
+            }
+        }
+        for (Finding finding : List.copyOf(found)) {
+            if (finding.recommended() == Answer.REPLACE && hasMovedStart(pending, version, finding.other())) {
+                found.remove(finding);
+                withDisplaced(pending, finding.other())
+                        .forEach(old -> found.add(Finding.movedStart(old, finding.other())));
+            }
+        }
+        return found;
+    }
+
+    /** A version and the exports that it has displaced. They would count again if it alone were replaced. */
+    private Stream<Version> withDisplaced(Pending pending, Version version) {
+        return Stream.concat(
+                Stream.of(version),
+                displacement.neighbours(pending, version).stream()
+                        .filter(old -> !pending.counts(old)
+                                && rules.isLater(version, old)
+                                && version.spans(old, Span::covers).orElse(false)));
+    }
+
+    /** Whether the later of two cumulative versions has all days of the other, and further ones. What it lacks may be cancelled. */
+    private boolean isNextExport(Version version, Version other) {
+        if (rules.isLater(other, version)) {
+            return isNextExport(other, version);
+        }
+        return rules.is(SeriesRules.Kind.CUMULATIVE)
+                && version.spans(
+                                other,
+                                (span, old) -> span.covers(old) && span.last().isAfter(old.last()))
+                        .orElse(false);
+    }
+
+    /** The versions of the same day with which the series would let an original count in place of its corrected copy. */
+    List<Finding> againstNames(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+        List<Finding> found = new ArrayList<>();
+        for (Version other : rivals(pending, version)) {
+            boolean wins = rules.isLater(version, other);
+            Version winner = wins ? version : other;
+            Version loser = wins ? other : version;
+            if (rules.day(version).equals(rules.day(other))
+                    && isNews.test(other)
+                    && Links.between(version, other).isEmpty()
+                    && Revision.corrects(loser, winner)) {
+                long kept = succession.kept(loser, winner);
+                if (2 * kept > winner.stored().rows()) {
+                    found.add(Finding.of(
+                                    Topic.OVERLAP, other, kept, Effect.QUESTION, wins ? Answer.REFUSE : Answer.REPLACE)
+                            .withRevision(rules, version));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The versions that a new one may have displaced, or that displace it. */
+    private List<Version> rivals(Pending pending, Version version) throws IOException {
+        if (!rules.is(SeriesRules.Kind.OVERLAPPING)
+                || rules.isComplete()
+                || version.stored().file().wasCollected()) {
+            return displacement.neighbours(pending, version);
+        }
+        Set<String> ids = new TreeSet<>(pending.touched());
+        if (!pending.ended(version.id()).isEmpty()) {
+            displacement
+                    .suffered(pending, version)
+                    .forEach(loss -> ids.add(loss.winner().id()));
+        }
+        ids.remove(version.id());
+        return ids.stream().flatMap(id -> pending.accepted(id).stream()).toList();
+    }
+
+    /** The recommended answer, if the two need one. */
+    private Optional<Answer> misfit(Pending pending, Version version, Version other, boolean bothCount)
+            throws IOException {
+        Version later = rules.isLater(version, other) ? version : other;
+        Version earlier = rules.isLater(version, other) ? other : version;
+        long had = earlier.stored().rows();
+        if (version.sender().isEmpty()
+                && (rules.isForm() || rules.contract().senders().all().size() > 1)
+                && !version.path().equals(other.path())
+                && !bothCount
+                && 2 * rows.compare(later, earlier, rules.pairs()).equal().size() <= had) {
+            return Optional.of(Answer.ADD); // they may be of two senders
+        }
+        if (rules.is(SeriesRules.Kind.SNAPSHOTS)) {
+            return otherItems(later, earlier, later.id().equals(version.id()));
+        }
+        if (later.facts().span().isEmpty()) {
+            return Succession.isClearlyFewer(later.stored().rows(), had)
+                    ? Optional.of(Answer.UPDATE)
+                    : Optional.empty();
+        }
+        Span span = later.facts().span().get();
+        Span before = earlier.facts().span().orElseThrow();
+        if (rules.isComplete() && emptiesMost(later, earlier, span, before)) {
+            return Optional.of(Answer.REFUSE);
+        }
+        boolean asks;
+        if (rules.isComplete()) {
+            asks = bothCount && rules.key().isEmpty() && differOnFirstDay(pending, later, earlier, span);
+            if (asks && onlyMeet(later, earlier, span, before)) {
+                return Optional.of(Answer.ADD);
+            }
+        } else if (bothCount && hasMovedStart(pending, later, earlier)) {
+            return Optional.of(later.id().equals(version.id()) ? Answer.REPLACE : Answer.REFUSE);
+        } else {
+            asks = span.covers(before)
+                    ? Succession.isClearlyFewer(rows.within(later, before).size(), had)
+                    : bothCount;
+        }
+        return asks
+                ? Optional.of(rules.isForm() && span.equals(before) ? Answer.REPLACE : Answer.UPDATE)
+                : Optional.empty();
+    }
+
+    private boolean hasMovedStart(Pending pending, Version later, Version earlier) throws IOException {
+        return rules.is(SeriesRules.Kind.CUMULATIVE)
+                && !rules.isForm()
+                && MovedStart.isBetween(earlier, later, () -> pending.all(any -> true))
+                && !Succession.isClearlyFewer(
+                        rows.within(later, earlier.facts().span().orElseThrow()).size(),
+                        earlier.stored().rows());
+    }
+
+    /** A month that runs past midnight shares a day with the next one, and no row. An update would only remove rows. */
+    private boolean onlyMeet(Version later, Version earlier, Span span, Span before) throws IOException {
+        return before.last().toLocalDate().equals(span.first().toLocalDate())
+                && rows.compare(later, earlier, rules.updates()).mine().isEmpty();
+    }
+
+    /** One mistyped date widens a span over days that the file is not about. */
+    private boolean emptiesMost(Version later, Version earlier, Span span, Span before) throws IOException {
+        long removed = rows.within(earlier, span)
+                .minus(rows.within(earlier, new Span(span.first(), span.first()).wholeDays()))
+                .size();
+        return removed > 1 && removed > 2 * rows.within(later, before).size();
+    }
+
+    /** Without a key an update recognises no item that a file lists twice. */
+    private Optional<Answer> otherItems(Version later, Version earlier, boolean asksLater) throws IOException {
+        long kept = succession.kept(later, earlier);
+        if (!Succession.isClearlyFewer(kept, earlier.stored().rows())) {
+            return Optional.empty();
+        }
+        if (rules.key().isEmpty() && kept == 0) {
+            return Optional.of(Answer.ADD);
+        }
+        if (!rules.key().isEmpty()
+                || kept
+                        == rows.compare(later, earlier, rules.updates())
+                                .theirs()
+                                .size()) {
+            return Optional.of(Answer.UPDATE);
+        }
+        return Optional.of(asksLater && 2 * kept > earlier.stored().rows() ? Answer.REPLACE : Answer.REFUSE);
+    }
+
+    /** Without a key, a corrected row of the first day looks like a new row beside one that was cut off. */
+    private boolean differOnFirstDay(Pending pending, Version later, Version earlier, Span span) throws IOException {
+        Span day = new Span(span.first(), span.first().toLocalDate().atTime(LocalTime.MAX));
+        return !rows.within(earlier, day).minus(pending.ended(earlier.id())).isEmpty()
+                && !rows.within(later, day)
+                        .minus(pending.ended(later.id()))
+                        .minus(rows.compare(later, earlier, rules.pairs()).mine())
+                        .isEmpty();
+    }
+
+    /** The later versions against which differing rows of a version lose, or equal ones that then count for another sender. */
+    List<Finding> late(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+        if (!rules.is(SeriesRules.Kind.OVERLAPPING)
+                || rules.key().isEmpty()
+                || version.stored().file().wasCollected()
+                || pending.ended(version.id()).isEmpty()) {
+            return List.of();
+        }
+        Predicate<Version> wanted = other -> rules.isLater(other, version)
+                && displacement.byKey(version, other)
+                && isNews.test(other)
+                && (!rules.isComplete() || !other.sender().equals(version.sender()));
+        List<Finding> found = new ArrayList<>();
+        for (Shared shared :
+                rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+            long differing = shared.mine().minus(shared.equal()).size();
+            Version other = pending.get(shared.other());
+            long keys = shared.mine().size();
+            if (differing > 0 && !Links.accepts(version, other, differing)) {
+                found.add(Finding.of(Topic.LATE, other, differing, Effect.AMBER, Answer.STORE));
+            } else if (differing == 0
+                    && Rules.areOfTwoSenders(version, other)
+                    && !Links.accepts(version, other, keys)
+                    && !Links.accepts(other, version, keys)) {
+                Message text =
+                        Message.of("doubt.foreign").with("file", other.name()).with("rows", keys);
+                found.add(new Finding(Topic.LATE, other, keys, Effect.AMBER, Answer.STORE, text));
+            }
+        }
+        return found;
+    }
+
+    /** The counting versions that the comparisons so far could not read; the version itself if it is doubted for that. */
+    List<Finding> uncompared(Pending pending, Version version) {
+        Stream<Version> own = version.decision().doubt().stream()
+                .filter(doubt -> doubt.others().contains(version.id()) && rows.isDamaged(version))
+                .map(any -> version);
+        return Stream.concat(
+                        own,
+                        rows.unreadable(version).stream()
+                                .filter(other -> !other.id().equals(version.id())))
+                .flatMap(damaged ->
+                        pending
+                                .find(damaged.id())
+                                .filter(now -> now.stored()
+                                        .file()
+                                        .equals(damaged.stored().file()))
+                                .stream())
+                .filter(other -> pending.counts(other) || other.id().equals(version.id()))
+                .filter(other -> !Links.accepts(version, other, 0))
+                .map(Finding::uncompared)
+                .toList();
+    }
+
+    /** The rows of a version that have the mark of another sender, or a key by which they end another's rows. */
+    List<Finding> foreign(Pending pending, Version version) throws IOException {
+        // Senders put files into their folder, and correct any file of theirs.
+        boolean isBySender = !version.sender().isEmpty()
+                && (!version.stored().corrections().isEmpty()
+                        || rules.contract().senders().ofFolder(version.name()).isPresent());
+        List<Finding> found = new ArrayList<>();
+        if (isBySender && rules.contract().senders().haveMarks()) {
+            long marked = rows.marks(version).entrySet().stream()
+                    .filter(mark -> !mark.getKey().equals(version.sender()))
+                    .mapToLong(Map.Entry::getValue)
+                    .sum();
+            found.add(new Finding(
+                    Topic.FOREIGN,
+                    version,
+                    marked,
+                    Effect.QUESTION,
+                    Answer.REFUSE,
+                    Message.of("doubt.marks").with("rows", marked)));
+        }
+        if (rules.guardsKeys()
+                && (isBySender || rules.hasSeries())
+                && !version.stored().file().wasCollected()) {
+            Predicate<Version> wanted = other -> !other.sender().equals(version.sender())
+                    && !other.id().equals(version.id())
+                    && (rules.hasSeries()
+                            ? displacement.byKey(version, other)
+                                    && rules.keyWins(version, other)
+                                    && pending.counts(other)
+                            : !other.path().equals(version.path()));
+            for (Shared shared :
+                    rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+                found.add(Finding.of(
+                        Topic.FOREIGN,
+                        pending.get(shared.other()),
+                        shared.mine().size(),
+                        Effect.QUESTION,
+                        Answer.REFUSE));
+            }
+        }
+        found.removeIf(finding -> finding.rows() == 0 || Links.accepts(version, finding.other(), finding.rows()));
+        return found;
+    }
+}

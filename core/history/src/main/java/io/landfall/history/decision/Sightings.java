@@ -1,0 +1,328 @@
+package io.landfall.history.decision;
+
+import io.landfall.contract.internal.history.Decision.Status;
+import io.landfall.contract.internal.history.Doubt;
+import io.landfall.contract.internal.history.Place;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.layout.FileRef;
+import io.landfall.rows.series.Rules;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What happens in the folder: new contents, known bytes, renames, and files that leave. */
+final class Sightings {
+    private final Rules rules;
+    private final Displacement displacement;
+    private final Admission admission;
+    private final Succession succession;
+    private final Moves moves;
+
+    Sightings(Rules rules, Displacement displacement, Admission admission, Succession succession) {
+        this.succession = succession;
+        this.moves = new Moves(rules, displacement, succession);
+        this.rules = rules;
+        this.displacement = displacement;
+        this.admission = admission;
+    }
+
+    static Optional<Version> known(Pending pending, Rules rules, Decide.Sighting seen) {
+        List<Version> candidates = repeatable(pending, rules, seen.file(), seen.sha256());
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        return candidates.stream()
+                .filter(version -> !Links.allowsCopy(version))
+                .filter(version -> isSame(pending, rules, seen, version))
+                .max(Comparator.comparing(
+                                (Version version) -> holds(pending, seen.file().fileId(), version))
+                        .thenComparing(version -> version.status() == Status.ACCEPTED)
+                        .thenComparing(
+                                version -> version.path().equals(seen.file().fileId()))
+                        .thenComparing(version -> version.status() != Status.LEFT_OUT)
+                        .thenComparing(version -> version.stored().sealedAt()));
+    }
+
+    static List<Version> repeatable(Pending pending, Rules rules, FileRef file, String sha256) {
+        List<Version> expired = pending.expiredWithBytes(sha256);
+        List<Version> kept = keptWith(pending, rules, file, sha256);
+        return expired.isEmpty()
+                ? kept
+                : Stream.concat(kept.stream(), expired.stream()).toList();
+    }
+
+    /** Where copies count, any number of versions may have these bytes, and only those of the file's path matter. */
+    private static List<Version> keptWith(Pending pending, Rules rules, FileRef file, String sha256) {
+        if (rules.skipsCopies()) {
+            return pending.withBytes(sha256);
+        }
+        Optional<Place> place = pending.place(file.fileId());
+        return place.isEmpty()
+                ? List.of()
+                : Stream.concat(
+                                pending.at(file.fileId()).stream(),
+                                pending.find(place.get().version()).stream())
+                        .filter(version -> version.stored().sha256().equals(sha256))
+                        .distinct()
+                        .toList();
+    }
+
+    private static boolean isSame(Pending pending, Rules rules, Decide.Sighting seen, Version version) {
+        boolean isHere = version.path().equals(seen.file().fileId());
+        if ((isHere || rules.hasSeries())
+                && version.status() != Status.ERASED
+                && !version.stored().variant().equals(seen.variant())) {
+            return false;
+        }
+        if (seen.file().wasCollected()) {
+            // An API or topic may return to an earlier value of a key.
+            return version.status() == Status.ACCEPTED
+                    && pending.ended(version.id()).isEmpty()
+                    && rules.skipsCopies();
+        }
+        if (isHere && isSnapshotAgain(pending, rules, version)) {
+            return false;
+        }
+        boolean isOtherSender = !seen.sender().isEmpty()
+                && !seen.sender().equals(version.sender())
+                && (rules.hasSeries() || !version.sender().isEmpty());
+        boolean isOtherDate =
+                seen.date().isPresent() && !seen.date().equals(version.facts().date());
+        return isHere
+                || holds(pending, seen.file().fileId(), version)
+                || (!isOtherSender && !isOtherDate && rules.skipsCopies());
+    }
+
+    /** A stock may return to that of an earlier day. If only the time of modification dates it, it has the same bytes. */
+    private static boolean isSnapshotAgain(Pending pending, Rules rules, Version version) {
+        return rules.is(SeriesRules.Kind.SNAPSHOTS)
+                && version.facts().date().isEmpty()
+                && version.stored().corrections().isEmpty()
+                && (version.status() == Status.ACCEPTED || version.status() == Status.EDITED)
+                && pending.place(version.path())
+                        .flatMap(place -> pending.accepted(place.version()))
+                        .filter(head -> rules.day(head).isAfter(rules.day(version)))
+                        .isPresent();
+    }
+
+    private static boolean holds(Pending pending, String path, Version version) {
+        return pending.place(path)
+                .filter(place -> place.version().equals(version.id()))
+                .isPresent();
+    }
+
+    void arrive(Pending pending, Step.Arrive step) throws IOException {
+        Version version = step.version();
+        Version.Stored stored = version.stored();
+        Optional<Version> known = known(
+                        pending,
+                        rules,
+                        new Decide.Sighting(
+                                stored.file(),
+                                stored.sha256(),
+                                stored.variant(),
+                                version.sender(),
+                                version.facts().date()))
+                .filter(same -> !(step.isOrdered() && same.status() == Status.EXPIRED));
+        if (known.isPresent()) {
+            repeat(
+                    pending,
+                    new Step.Repeat(
+                            stored.file(),
+                            stored.unit(),
+                            version.modified(),
+                            known.get().id()));
+            return;
+        }
+        pending.put(version);
+        Optional<Version> newer = pending.place(version.path())
+                .filter(place -> place.file().generation() > stored.file().generation())
+                .flatMap(place -> pending.accepted(place.version()))
+                .filter(held -> held.modified().isAfter(version.modified()));
+        if (newer.isPresent() && !rules.hasSeries()) {
+            displacement.set(
+                    pending, version.id(), Status.OVERWRITTEN, newer.get().id());
+            Doubts.note(
+                    pending,
+                    newer.get().id(),
+                    List.of(Finding.of(
+                            Doubt.Topic.NAME_REUSED, version, 0, rules.policy().ofConflict(), Doubt.Answer.ADD)));
+            return;
+        }
+        see(pending, stored.file(), stored.unit(), version.id());
+        admission.admit(pending, version.id(), step.lasting());
+    }
+
+    void repeat(Pending pending, Step.Repeat seen) throws IOException {
+        Optional<Version> head = pending.place(seen.file().fileId()).flatMap(place -> pending.find(place.version()));
+        Optional<Version> known = pending.find(seen.version());
+        boolean wasAway = known.filter(version -> !pending.isInFolder(version)).isPresent();
+        see(pending, seen.file(), seen.unit(), seen.version());
+        if (known.isPresent() && !known.equals(head)) {
+            place(pending, seen, known.get(), head);
+        }
+        if (wasAway) {
+            comeBack(pending, pending.get(seen.version()));
+        }
+    }
+
+    /** Known bytes are at a path that held others, or none. */
+    private void place(Pending pending, Step.Repeat seen, Version version, Optional<Version> head) throws IOException {
+        String path = seen.file().fileId();
+        boolean isBack = version.path().equals(path)
+                || head.filter(held -> held.path().equals(path)
+                                && held.decision()
+                                        .line()
+                                        .equals(version.decision().line()))
+                        .isPresent();
+        boolean hasLeft = pending.place(version.path())
+                .filter(place -> !place.gone())
+                .flatMap(place -> pending.find(place.version()))
+                .filter(held -> held.id().equals(version.id()) || held.rereads(version))
+                .isEmpty();
+        boolean wasEdited = version.status() == Status.EDITED
+                || (version.status() == Status.REPLACED
+                        && pending.find(version.decision().successor())
+                                .filter(next -> next.path().equals(version.path()))
+                                .isPresent());
+        if (version.status() == Status.OVERWRITTEN || (isBack && wasEdited)) {
+            Instant modified = rules.hasSeries() || !isBack ? version.modified() : seen.modified();
+            pending.put(new Version(
+                    version.id(),
+                    path,
+                    seen.file().name(),
+                    modified,
+                    version.stored(),
+                    version.facts(),
+                    version.decision().to(Status.WAITING, "")));
+            admission.admit(pending, version.id(), Map.of());
+        } else if (isBack && version.status() == Status.ACCEPTED && head.isPresent()) {
+            putBack(pending, version, head.get());
+        } else if (hasLeft && (!wasEdited || holds(pending, version.path(), version))) {
+            move(pending, version, seen.file());
+        }
+    }
+
+    /** What counts in place of a renamed version moves with it, so that the next edit replaces that. */
+    private void move(Pending pending, Version version, FileRef to) throws IOException {
+        if (holds(pending, version.path(), version)) {
+            for (Version counting : succession.countingFor(pending, version)) {
+                WaitingCorrections.move(pending, counting, to);
+            }
+        }
+        WaitingCorrections.move(pending, version, to);
+    }
+
+    private void comeBack(Pending pending, Version version) throws IOException {
+        moves.comeBack(pending, version);
+        if (moves.wasMovedAway(pending, version)) {
+            displacement.set(pending, version.id(), Status.WAITING, "");
+            admission.admit(pending, version.id(), Map.of());
+        }
+    }
+
+    /** The bytes of an accepted version are back in place of an edit that waits, or of a later export. */
+    private void putBack(Pending pending, Version version, Version head) throws IOException {
+        if (head.path().equals(version.path())
+                && (head.status() == Status.WAITING || rules.is(SeriesRules.Kind.OVERLAPPING))) {
+            admission.revert(pending, version, head);
+            // Otherwise an export in between would win.
+            for (Version between : pending.at(version.path())) {
+                if (head.status() == Status.ACCEPTED
+                        && pending.accepted(head.id()).isEmpty()
+                        && between.status() == Status.ACCEPTED
+                        && rules.isLater(between, version)) {
+                    admission.revert(pending, version, between);
+                }
+            }
+        }
+    }
+
+    void reread(Pending pending, Version old, Version fresh) throws IOException {
+        Version version = old.with(fresh.stored(), fresh.facts());
+        close(pending, new Step.Close(fresh.stored().file(), fresh.stored().unit(), Place.Outcome.READ));
+        if (old.status() != Status.ACCEPTED) {
+            pending.put(version);
+            admission.review(pending, old.id(), Map.of());
+        } else if (!admission.takesRows(pending, version)) {
+            pending.put(new Version(
+                    fresh.id(),
+                    old.path(),
+                    old.name(),
+                    old.modified(),
+                    fresh.stored(),
+                    fresh.facts(),
+                    fresh.decision()));
+            if (holds(pending, fresh.path(), old)) {
+                see(pending, fresh.stored().file(), fresh.stored().unit(), fresh.id());
+            }
+            admission.admit(pending, fresh.id(), Map.of());
+        }
+    }
+
+    /** If other rows from the same bytes are left out, the path holds the version that counts again. */
+    static void returnToAccepted(Pending pending, Version leftOut) {
+        for (Version version : pending.at(leftOut.path())) {
+            if (version.status() == Status.ACCEPTED
+                    && leftOut.rereads(version)
+                    && holds(pending, leftOut.path(), leftOut)) {
+                Place place = pending.place(leftOut.path()).orElseThrow();
+                pending.put(new Place(place.file(), place.unit(), place.outcome(), version.id(), place.gone()));
+            }
+        }
+    }
+
+    static void close(Pending pending, Step.Close closed) {
+        Optional<Place> old = pending.place(closed.file().fileId());
+        if (old.filter(place -> place.file().generation() > closed.file().generation())
+                .isEmpty()) {
+            pending.put(new Place(
+                    closed.file(),
+                    closed.unit(),
+                    closed.outcome(),
+                    old.map(Place::version).orElse(""),
+                    old.filter(Place::gone).isPresent()));
+        }
+    }
+
+    private static void see(Pending pending, FileRef file, String unit, String version) {
+        Optional<Place> newer =
+                pending.place(file.fileId()).filter(place -> place.file().generation() > file.generation());
+        pending.put(new Place(
+                newer.map(Place::file).orElse(file),
+                newer.map(Place::unit).orElse(unit),
+                Place.Outcome.READ,
+                version,
+                false));
+    }
+
+    void presence(Pending pending, Step.Presence step, Instant now) throws IOException {
+        Optional<Place> known = pending.place(step.path());
+        if (known.isEmpty()) {
+            return;
+        }
+        Place place = known.get();
+        Optional<Version> held = pending.find(place.version());
+        boolean wasAway = held.filter(version -> !pending.isInFolder(version)).isPresent();
+        pending.put(new Place(place.file(), place.unit(), place.outcome(), place.version(), step.gone()));
+        if (held.isEmpty()) {
+            return;
+        }
+        Version version = WaitingCorrections.base(pending, held.get()).orElse(held.get());
+        Optional<Place> copy = pending.copyOf(version);
+        if (copy.isPresent()
+                && pending.place(version.path()).filter(Place::gone).isPresent()) {
+            move(pending, version, copy.get().file());
+        } else if (step.gone()) {
+            moves.leave(pending, version, now);
+        }
+        if (wasAway && !step.gone()) {
+            comeBack(pending, pending.get(version.id()));
+        }
+    }
+}

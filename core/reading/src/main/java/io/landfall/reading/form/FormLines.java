@@ -1,0 +1,195 @@
+package io.landfall.reading.form;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.edit.Edit;
+import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.total.FormFormulas;
+import io.landfall.contract.internal.total.Measure;
+import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Lines;
+import io.landfall.contract.total.UnitTotals;
+import io.landfall.format.record.Grid;
+import io.landfall.format.record.Row;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
+import io.landfall.reading.decision.Decisions;
+import io.landfall.reading.decision.Terms;
+import io.landfall.reading.question.LineQuestions;
+import io.landfall.reading.row.CellKind;
+import io.landfall.reading.row.Frame;
+import io.landfall.reading.row.RowShape;
+import io.landfall.reading.row.UnitRows;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The lines of a fixed form in one table. */
+public final class FormLines {
+    private FormLines() {}
+
+    /** What totals call the line in a row. */
+    public static String name(Row row, List<Integer> naming) {
+        return naming.stream()
+                .map(field -> row.text(field).replaceAll("[\\h\\v]+", " "))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(Measure.UNIT_SEPARATOR));
+    }
+
+    /** Whether a row is more than a caption such as "of which:". */
+    public static boolean isLine(Row row, List<Integer> naming) {
+        return !FixedForm.key(name(row, naming)).isEmpty()
+                && (naming.size() == 1 || row.filled() > 1)
+                && !(row.filled() == 1 && row.texts().get(0).endsWith(":"));
+    }
+
+    /** The lines of a body that are rows even if they are totals; none unless the contract is that of a form. */
+    public static Set<Long> kept(Grid body, RowShape shape, int[] columnOfField, DatasetContract contract)
+            throws IOException {
+        return kept(body, shape, naming(columnOfField, contract));
+    }
+
+    /** The same without a contract. */
+    public static Set<Long> kept(Grid body, Frame frame) throws IOException {
+        Optional<FormHead> head = FormHead.of(frame);
+        return head.isEmpty() ? Set.of() : kept(body, frame.shape(), head.get().naming());
+    }
+
+    private static Set<Long> kept(Grid body, RowShape shape, List<Integer> naming) throws IOException {
+        return naming.isEmpty()
+                ? Set.of()
+                : first(body)
+                        .filter(row -> row.filled() > 1 && isLine(row, naming) && !UnitRows.isNumbering(row))
+                        .filter(row -> shape.fit(row).good() > 0
+                                || naming.stream().anyMatch(field -> CellKind.of(row, field) == CellKind.NUMBER))
+                        .filter(row ->
+                                !Vocabulary.starts(Meaning.FOOTNOTE, row.texts().get(0)))
+                        .map(Row::line)
+                        .collect(Collectors.toSet());
+    }
+
+    private static List<Integer> naming(int[] columnOfField, DatasetContract contract) {
+        return contract.overview().summaries().form().stream()
+                .flatMap(form -> form.by().stream())
+                .map(contract::indexOf)
+                .flatMap(column -> IntStream.range(0, columnOfField.length)
+                        .filter(field -> columnOfField[field] == column)
+                        .boxed())
+                .toList();
+    }
+
+    /** The edit that declares a form. The words of a line say whether it is a level or a ratio. */
+    public static Edit declaring(List<String> by, List<String> lines) {
+        return declaring(by, lines, FormSummaries.ofLines(lines, List.of()));
+    }
+
+    /** The same with the summary of each line. */
+    public static Edit declaring(List<String> by, List<String> lines, List<Measure.Summary> summaries) {
+        Map<String, List<String>> form = new TreeMap<>(Map.of("by", by, "lines", lines));
+        form.put("first", FormSummaries.having(Measure.Summary.FIRST, lines, summaries));
+        form.put("last", FormSummaries.having(Measure.Summary.LAST, lines, summaries));
+        form.put("unsummed", FormSummaries.having(Measure.Summary.NONE, lines, summaries));
+        return Edit.of("", Attribute.FIXED_FORM, form);
+    }
+
+    /**
+     * Asks if the rows of a form have other lines than its contract.
+     *
+     * @param body the rows together with what is left out: a line without figures may look like a heading
+     */
+    public static void check(Grid body, Grid data, int[] columnOfField, Terms terms) throws IOException {
+        DatasetContract contract = terms.contract();
+        Optional<FixedForm> form = TotalRules.of(contract).form();
+        if (form.isEmpty()
+                || !form.get().by().stream()
+                        .map(contract::indexOf)
+                        .map(contract.columns()::get)
+                        .allMatch(contract.reading()::hasField)) {
+            return;
+        }
+        List<Integer> naming = naming(columnOfField, contract);
+        List<Row> rows = first(data).filter(row -> isLine(row, naming)).toList();
+        if (rows.size() > UnitTotals.MAX_UNITS) {
+            throw new UnreadableFileException(
+                    "too-many-rows", Message.of("lines.too-many").with("max", UnitTotals.MAX_UNITS));
+        }
+        List<String> lines = rows.stream().map(row -> name(row, naming)).toList();
+        if (!form.get().lines().isEmpty()) {
+            compare(
+                    form.get().lines(),
+                    rows.stream()
+                            .filter(row -> row.filled() > 1)
+                            .map(row -> name(row, naming))
+                            .toList(),
+                    first(body).map(row -> name(row, naming)).toList(),
+                    terms);
+        } else if (DoubtPolicy.of(contract).grows() && !lines.isEmpty()) {
+            terms.decisions()
+                    .need(new Growth(
+                            Growth.Kind.FORM_LINES,
+                            "",
+                            String.join("\n", lines),
+                            Message.of("lines.learnt").with("lines", Decisions.listed(lines))));
+        }
+    }
+
+    /** Adds the line of each row, if the contract is that of a form with formulas. */
+    public static Lines numbered(Lines lines, Grid rows, DatasetContract contract) throws IOException {
+        return FormFormulas.areIn(contract)
+                ? lines.withRows(first(rows).map(Row::line).toList())
+                : lines;
+    }
+
+    private static Stream<Row> first(Grid grid) throws IOException {
+        return grid.first(5 * UnitTotals.MAX_UNITS, Integer.MAX_VALUE).stream();
+    }
+
+    private static void compare(List<String> declared, List<String> filled, List<String> all, Terms terms)
+            throws UnreadableFileException {
+        List<String> added = without(filled, declared);
+        List<String> missing = without(declared, all);
+        List<String> keys = filled.stream().map(FixedForm::key).toList();
+        List<String> twice = filled.stream()
+                .filter(line -> Collections.frequency(keys, FixedForm.key(line)) > 1)
+                .distinct()
+                .toList();
+        List<Message> differences = new ArrayList<>();
+        if (!added.isEmpty()) {
+            differences.add(Message.of("lines.new").with("lines", Decisions.listed(added)));
+        }
+        if (!missing.isEmpty()) {
+            differences.add(Message.of("lines.missing").with("lines", Decisions.listed(missing)));
+        }
+        if (!twice.isEmpty()) {
+            differences.add(Message.of("lines.twice").with("lines", Decisions.listed(twice)));
+        }
+        if (differences.isEmpty()) {
+            return;
+        }
+
+        boolean isOtherForm = 2 * added.size() > filled.size() && 2 * missing.size() > declared.size();
+        List<String> differing = Stream.of(added, missing, twice)
+                .map(lines -> FixedForm.key(lines.toString()))
+                .toList();
+        terms.decisions().confirms(LineQuestions.formLines(differing, differences, isOtherForm));
+    }
+
+    private static List<String> without(List<String> lines, List<String> others) {
+        Set<String> keys = others.stream().map(FixedForm::key).collect(Collectors.toSet());
+        return lines.stream()
+                .filter(line -> !keys.contains(FixedForm.key(line)))
+                .toList();
+    }
+}

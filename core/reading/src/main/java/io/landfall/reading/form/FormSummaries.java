@@ -1,0 +1,171 @@
+package io.landfall.reading.form;
+
+import io.landfall.contract.internal.total.Measure.Summary;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Guesses how the lines or the columns of a form are summarised over time: by their words, and by opening + in − out = closing.
+ * A profit follows from its revenue in the same way, so the equation counts only if words name one end as a balance, or if one
+ * form opens with what another closes with.
+ */
+public final class FormSummaries {
+    private static final int MIN_MOVES = 2;
+    private static final int MAX_MOVES = 6;
+    private static final int MAX_SAMPLES = 600;
+
+    private final List<String> names;
+    private final List<Sample> samples;
+
+    /**
+     * A figure for each name, from one form; 0 for a missing one.
+     *
+     * @param place the column that gives the figures of lines, or the line that gives those of columns
+     */
+    public record Sample(int place, List<Double> values) {}
+
+    private FormSummaries(List<String> names, List<Sample> samples) {
+        this.names = names;
+        this.samples = samples.stream().limit(MAX_SAMPLES).toList();
+    }
+
+    /** A summary for each line. */
+    public static List<Summary> ofLines(List<String> lines, List<Sample> samples) {
+        return new FormSummaries(lines, samples).corrected(FormSummaries::ofLine);
+    }
+
+    /** A summary for each column of figures. */
+    public static List<Summary> ofColumns(List<String> headers, List<Sample> samples) {
+        return new FormSummaries(headers, samples).corrected(FormSummaries::ofColumn);
+    }
+
+    /** The names that have a certain summary. */
+    public static List<String> having(Summary wanted, List<String> names, List<Summary> summaries) {
+        return IntStream.range(0, names.size())
+                .filter(at -> summaries.get(at) == wanted)
+                .mapToObj(names::get)
+                .toList();
+    }
+
+    private static Summary ofLine(String line) {
+        boolean isLevel = Vocabulary.occursIn(Meaning.STANDING, line);
+        if (line.matches(".*[,(] ?%.*|.*, [\\p{L}.]{1,5}/[\\p{L}\\d. ]{1,6}")
+                || (Vocabulary.occursIn(Meaning.RATIO, line) && !isLevel)) {
+            return Summary.NONE;
+        }
+        if (Vocabulary.occursIn(Meaning.INITIAL, line)) {
+            return Summary.FIRST;
+        }
+        return isLevel || closes(line) || (Vocabulary.occursIn(Meaning.HELD, line) && !moves(line))
+                ? Summary.LAST
+                : Summary.SUM;
+    }
+
+    private static Summary ofColumn(String header) {
+        if (opens(header)) {
+            return Summary.FIRST;
+        }
+        return Vocabulary.occursIn(Meaning.RUNNING, header) || closes(header) ? Summary.LAST : Summary.SUM;
+    }
+
+    private static boolean opens(String name) {
+        return Vocabulary.occursIn(Meaning.INITIAL, name) || (Vocabulary.starts(Meaning.OPENING, name) && !moves(name));
+    }
+
+    private static boolean closes(String name) {
+        return Vocabulary.occursIn(Meaning.CLOSING, name) && !moves(name);
+    }
+
+    private static boolean moves(String name) {
+        return Vocabulary.occursIn(Meaning.MOVED, name);
+    }
+
+    private List<Summary> corrected(Function<String, Summary> byWords) {
+        List<Summary> summaries = new ArrayList<>(names.stream().map(byWords).toList());
+        List<Integer> terms = IntStream.range(0, names.size())
+                .filter(at -> summaries.get(at) != Summary.NONE && !Vocabulary.starts(Meaning.PART, names.get(at)))
+                .boxed()
+                .toList();
+        int from = 0;
+        while (from < terms.size()) {
+            List<Integer> account = account(terms.subList(from, terms.size()));
+            if (!account.isEmpty()) {
+                account.forEach(at -> summaries.set(at, Summary.SUM));
+                summaries.set(account.get(0), Summary.FIRST);
+                summaries.set(account.get(account.size() - 1), Summary.LAST);
+            }
+            from += Math.max(1, account.size());
+        }
+        return summaries;
+    }
+
+    /** The terms from an opening balance to its closing one; none unless the first is such a balance. */
+    private List<Integer> account(List<Integer> terms) {
+        for (int moves = MIN_MOVES; moves <= MAX_MOVES && moves + 1 < terms.size(); moves++) {
+            List<Integer> account = terms.subList(0, moves + 2);
+            if (account.subList(1, moves + 1).stream().map(names::get).noneMatch(name -> opens(name) || closes(name))
+                    && areBalances(terms.get(0), terms.get(moves + 1))
+                    && IntStream.range(0, 1 << moves).anyMatch(signs -> addsUp(account, signs))) {
+                return account;
+            }
+        }
+        return List.of();
+    }
+
+    private boolean areBalances(int opening, int closing) {
+        String name = names.get(opening);
+        if (opens(name)) {
+            return true;
+        }
+        if (moves(name) || closes(name) || Vocabulary.occursIn(Meaning.INCOME, name)) {
+            return false;
+        }
+        return closes(names.get(closing)) || isCarriedOver(opening, closing);
+    }
+
+    /** Of two periods, half of the samples can show it. */
+    private boolean isCarriedOver(int opening, int closing) {
+        List<Sample> changed = samples.stream()
+                .filter(sample ->
+                        !sample.values().get(opening).equals(sample.values().get(closing)))
+                .toList();
+        Set<Map.Entry<Integer, Double>> closed = changed.stream()
+                .map(sample -> Map.entry(sample.place(), sample.values().get(closing)))
+                .collect(Collectors.toSet());
+        long carried = changed.stream()
+                .map(sample -> Map.entry(sample.place(), sample.values().get(opening)))
+                .filter(opened -> opened.getValue() != 0 && closed.contains(opened))
+                .count();
+        return carried > 0 && 4 * carried >= changed.size();
+    }
+
+    /** A bit of {@code signs} subtracts its move. A few samples may have mistakes. Without moves both ways it is only a total. */
+    private boolean addsUp(List<Integer> account, int signs) {
+        int proofs = 0;
+        int mistakes = 0;
+        for (Sample sample : samples) {
+            double closing = sample.values().get(account.get(account.size() - 1));
+            double in = 0;
+            double out = 0;
+            for (int move = 0; move < account.size() - 2; move++) {
+                double value = sample.values().get(account.get(move + 1)) * (((signs >> move) & 1) == 0 ? 1 : -1);
+                in += Math.max(0, value);
+                out -= Math.min(0, value);
+            }
+            double error = sample.values().get(account.get(0)) + in - out - closing;
+            if (Math.abs(error) > 1e-12 * (in + out + Math.abs(closing))) {
+                mistakes++;
+            } else if (in > 0 && out > 0) {
+                proofs++;
+            }
+        }
+        return proofs > 3 * mistakes;
+    }
+}

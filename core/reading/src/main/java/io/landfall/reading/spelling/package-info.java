@@ -1,0 +1,5 @@
+/** Finds how a column writes numbers and dates. */
+@NullMarked
+package io.landfall.reading.spelling;
+
+import org.jspecify.annotations.NullMarked;

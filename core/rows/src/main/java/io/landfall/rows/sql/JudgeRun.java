@@ -1,0 +1,183 @@
+package io.landfall.rows.sql;
+
+import io.landfall.contract.internal.formula.Limit;
+import io.landfall.contract.message.Message;
+import io.landfall.rows.sql.recording.LimitSql;
+import io.landfall.rows.sql.recording.Terms;
+import io.landfall.totals.verdict.ResultTable;
+import io.landfall.totals.verdict.RunVerdict;
+import io.landfall.totals.verdict.Verdict;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Judges the stored rows of a run by each limit. A limit passes only if nothing may hide an exceedance. */
+final class JudgeRun {
+    private static final int MAX_REASONS = 5;
+    private static final int PEAK_DIGITS = 6;
+    private static final String STRETCHES = "_landfall_stretches";
+    private static final String WORST = " FROM " + STRETCHES + " WHERE lasts ORDER BY excess DESC, from_row LIMIT ";
+
+    private final SqlEngine engine;
+    private final SqlRequest request;
+    private final RejectedReadings rejected;
+    private final RunGaps gaps;
+
+    JudgeRun(SqlEngine engine, SqlRequest request, RejectedReadings rejected) throws SQLException {
+        this.engine = engine;
+        this.request = request;
+        this.rejected = rejected;
+        this.gaps =
+                RunGaps.of(engine, ResultTables.STORED, rejected.withStoredRows(), request.members(), request.scope());
+    }
+
+    /** Fills the tables of verdict, limits and exceedances. The contract must have a limit. */
+    RunVerdict judge(Set<String> storedColumns) throws SQLException {
+        List<RunVerdict> limits = new ArrayList<>();
+        for (Limit limit : request.sql().evaluation().limits()) {
+            int number = limits.size() + 1;
+            LimitSql sql =
+                    new LimitSql(limit, request.scope().phase(), request.scope().placeholders());
+            LimitCoverage coverage = new LimitCoverage(engine, request.sql().evaluation(), gaps, sql, storedColumns);
+            RunVerdict found = judge(number, sql, coverage);
+            limits.add(found);
+            insert(
+                    ResultTable.LIMITS,
+                    Integer.toString(number),
+                    Terms.text(limit.column()),
+                    limit.atLeast().map(Terms::number).orElse("NULL"),
+                    limit.atMost().map(Terms::number).orElse("NULL"),
+                    Terms.number(limit.seconds()),
+                    limit.phase().map(Terms::text).orElse("NULL"),
+                    Terms.text(found.verdict().word()),
+                    Long.toString(found.exceedances()),
+                    limit.gap().map(Terms::number).orElse("NULL"),
+                    "* FROM (" + coverage.figures() + ")");
+        }
+        limits.sort(Comparator.comparing(RunVerdict::verdict));
+        RunVerdict run = new RunVerdict(
+                limits.get(0).verdict(),
+                limits.stream().mapToLong(RunVerdict::exceedances).sum(),
+                reasons(limits));
+        insert(ResultTable.VERDICT, Terms.text(run.verdict().word()), Long.toString(run.exceedances()));
+        return run;
+    }
+
+    private RunVerdict judge(int number, LimitSql sql, LimitCoverage coverage) throws SQLException {
+        Limit limit = sql.limit();
+        Optional<Message> doubt = Optional.empty();
+        if (any("_applies AND " + sql.side() + " <> 0")) {
+            engine.execute(
+                    "CREATE OR REPLACE TABLE " + STRETCHES + " AS " + sql.stretches(LimitCoverage.ROWS, "_applies"));
+            long exceedances = engine.number("SELECT count(*) FROM " + STRETCHES + " WHERE lasts");
+            if (exceedances > 0) {
+                engine.execute(
+                        "INSERT INTO " + ResultTables.inEngine(ResultTable.EXCEEDANCES) + " SELECT " + number + ", "
+                                + Terms.text(limit.column()) + ", * EXCLUDE (excess, lasts) FROM (SELECT *" + WORST
+                                + ResultTable.MAX_ROWS + ") ORDER BY from_row");
+                return new RunVerdict(Verdict.FAIL, exceedances, about(limit, worstPeak(limit)));
+            }
+            if (engine.number("SELECT count(*) FROM " + STRETCHES + " WHERE lasts IS NULL") > 0) {
+                doubt = Optional.of(Message.of("verdict.unknown-duration"));
+            }
+        }
+        return (doubt.isPresent() ? doubt : doubt(sql, coverage))
+                .map(why -> new RunVerdict(Verdict.NOT_JUDGED, 0, about(limit, why)))
+                .orElse(new RunVerdict(Verdict.PASS, 0, Message.NONE));
+    }
+
+    /** Why a limit without exceedances does not pass. */
+    private Optional<Message> doubt(LimitSql sql, LimitCoverage coverage) throws SQLException {
+        String column = sql.limit().column();
+        if (!any("true")) {
+            return Optional.of(Message.of("verdict.no-rows"));
+        }
+        if (rejected.mayHideExceedance(sql)) {
+            return Optional.of(Message.of("verdict.rejected-readings"));
+        }
+        if (!any("_applies AND " + sql.reading() + " IS NOT NULL")) {
+            return Optional.of(Message.of("verdict.no-readings"));
+        }
+        if (any("_applies IS NULL AND " + sql.side() + " <> 0")) {
+            return Optional.of(Message.of("verdict.unknown-phase"));
+        }
+        if (any("_applies IS NOT FALSE AND " + sql.isPlaceholder() + " AND " + sql.excess(Terms.reading(column))
+                + " > 0")) {
+            return Optional.of(Message.of("verdict.placeholder"));
+        }
+        if (!request.scope().isRecording()) {
+            return Optional.empty(); // the rows of a table have no rate
+        }
+        return !gaps.hasTime() && any("_applies AND " + sql.reading() + " IS NULL")
+                ? Optional.of(Message.of("verdict.untimed"))
+                : coverage.doubt();
+    }
+
+    private boolean any(String condition) throws SQLException {
+        return engine.number("SELECT count(*) FROM " + LimitCoverage.ROWS + " WHERE " + condition) > 0;
+    }
+
+    private Message worstPeak(Limit limit) throws SQLException {
+        try (PreparedStatement select = engine.prepare("SELECT peak" + WORST + 1);
+                ResultSet row = select.executeQuery()) {
+            row.next();
+            double peak = row.getDouble(1);
+            Optional<BigDecimal> most = limit.atMost().filter(bound -> peak > bound.doubleValue());
+            BigDecimal bound = most.or(limit::atLeast).orElseThrow();
+            return most.isPresent()
+                    ? Message.of("verdict.above")
+                            .with("peak", shown(peak, bound))
+                            .with("bound", bound)
+                    : Message.of("verdict.below")
+                            .with("peak", shown(peak, bound))
+                            .with("bound", bound);
+        }
+    }
+
+    /** Few digits, unless the peak would then seem to keep the bound. */
+    private static String shown(double peak, BigDecimal bound) {
+        if (Double.isInfinite(peak)) {
+            return peak > 0 ? "∞" : "-∞";
+        }
+        BigDecimal exact = BigDecimal.valueOf(peak);
+        BigDecimal rounded = exact.round(new MathContext(Math.max(PEAK_DIGITS, exact.precision() - exact.scale())));
+        return (rounded.compareTo(bound) == exact.compareTo(bound) ? rounded : exact)
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+
+    private Message about(Limit limit, Message finding) {
+        String title = request.scope().names().spelling(limit.column());
+        Message subject = limit.phase()
+                .map(phase ->
+                        Message.of("verdict.in-phase").with("column", title).with("phase", phase))
+                .orElse(Message.text(title));
+        return Message.of("common.about").with("subject", subject).with("message", finding);
+    }
+
+    private Message reasons(List<RunVerdict> limits) {
+        List<Message> all = limits.stream()
+                .flatMap(limit -> limit.reasons().ifAny().stream())
+                .distinct()
+                .toList();
+        List<Message> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MAX_REASONS)));
+        if (all.size() > MAX_REASONS) {
+            shown.add(Message.of("verdict.more").with("count", all.size() - MAX_REASONS));
+        }
+        if (rejected.rows() > 0) {
+            shown.add(Message.of("verdict.rejected-rows").with("rows", rejected.rows()));
+        }
+        return Message.all(shown);
+    }
+
+    private void insert(ResultTable table, String... values) throws SQLException {
+        engine.execute("INSERT INTO " + ResultTables.inEngine(table) + " SELECT " + String.join(", ", values));
+    }
+}

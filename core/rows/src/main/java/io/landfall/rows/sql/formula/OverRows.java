@@ -1,0 +1,82 @@
+package io.landfall.rows.sql.formula;
+
+import io.landfall.contract.internal.formula.FormulaText.Kind;
+import io.landfall.contract.internal.formula.Node;
+import io.landfall.contract.message.Message;
+import io.landfall.rows.sql.recording.Terms;
+
+/** Translates the functions that read other rows of the file. They skip empty cells, so a slow channel keeps its own rate. */
+record OverRows(Translation values, Node call) {
+    private static final String SLOPE = "(lead(_v, 1, _v) OVER w - lag(_v, 1, _v) OVER w)"
+            + " / nullif(lead(_t, 1, _t) OVER w - lag(_t, 1, _t) OVER w, 0)";
+    private static final String TRAPEZOID = "coalesce((_v + lag(_v) OVER w) / 2 * (_t - lag(_t) OVER w), 0)";
+
+    Term translate() {
+        if (call.text().equals("SECONDS")) {
+            call.require(0, 0);
+            return values.columns().seconds();
+        }
+        int count = call.text().equals("SMOOTH") ? 2 : 1;
+        call.require(count, count);
+        Translation plain = values.withoutHolding();
+        Term value = call.text().matches("MIN|MAX|COUNT|FIRST|LAST|PREVIOUS")
+                ? plain.any(call.part(0))
+                : plain.number(call.part(0));
+        return switch (call.text()) {
+            case "LAST" -> values.last(value);
+            case "PREVIOUS" ->
+                values.window("lag(" + value.sql() + " IGNORE NULLS) OVER (ORDER BY _row)", value.type());
+            case "SMOOTH" -> values.held(smooth(value));
+            case "DERIVATIVE" -> values.held(overTime(value, SLOPE, "_step"));
+            case "INTEGRAL" -> values.held(overTime(value, TRAPEZOID, "sum(_step) OVER (ORDER BY _t)"));
+            case "FIRST" -> ofFile("arg_min", value.sql() + ", _row", value.type());
+            case "MIN", "MAX" -> ofFile(call.text(), value.sql(), value.type());
+            case "COUNT" -> ofFile("count", value.sql(), Term.INTEGER);
+            case "SUM" -> ofFile(value.isExact() ? "sum" : "fsum", value.sql(), Term.DOUBLE);
+            case "AVERAGE" -> ofFile("favg", value.asDouble(), Term.DOUBLE);
+            case "STDEV" -> ofFile("stddev_samp", value.asDouble(), Term.DOUBLE);
+            default -> ofFile("median", value.asDouble(), Term.DOUBLE);
+        };
+    }
+
+    private Term ofFile(String aggregate, String arguments, String type) {
+        return values.window("(SELECT " + aggregate + "(" + arguments + ") FROM " + Stages.ROWS + ")", type);
+    }
+
+    private Term smooth(Term value) {
+        Node width = call.part(1);
+        double seconds = width.kind() == Kind.NUMBER ? Double.parseDouble(width.text()) : 0;
+        if (seconds <= 0 || Double.isInfinite(seconds)) {
+            throw width.mistake(Message.of("formula.needs-seconds"));
+        }
+        // A reading exactly at the edge belongs to the window, whatever the binary fraction of its time is.
+        String half = Terms.number(seconds / 2 + Math.min(5e-7, seconds / 1000));
+        String mean = """
+                CASE WHEN %1$s IS NOT NULL AND %2$s IS NOT NULL
+                THEN avg(%1$s) OVER (ORDER BY %2$s RANGE BETWEEN %3$s PRECEDING AND %3$s FOLLOWING) END""";
+        return values.window(mean.formatted(value.asDouble(), seconds(), half), Term.DOUBLE);
+    }
+
+    /** Readings of the same time count as one, with their mean. */
+    private Term overTime(Term value, String step, String result) {
+        String from = """
+                %1$s LEFT JOIN (SELECT _t, %5$s AS _result FROM (SELECT _t, %4$s AS _step
+                  FROM (SELECT %2$s AS _t, avg(%3$s) AS _v FROM %1$s WHERE %2$s IS NOT NULL AND %3$s IS NOT NULL GROUP BY 1)
+                  WINDOW w AS (ORDER BY _t))) ON %2$s = _t""".formatted(Stages.ROWS, seconds(), value.asDouble(), step, result);
+        Term term = new Term("CASE WHEN " + value.sql() + " IS NOT NULL THEN _result END", Term.DOUBLE);
+        return values.columns().stages().add(term, from, values.subject());
+    }
+
+    /** Rows are taken in the order of their times, which mixes the parts of a run whose clock starts again. */
+    private String seconds() {
+        String seconds = values.columns().seconds().sql();
+        if (values.columns().file().scope().isRecording()) {
+            values.columns()
+                    .remarkOn(
+                            "CASE WHEN %1$s < lag(%1$s IGNORE NULLS) OVER (ORDER BY _row) - 1 THEN _row END"
+                                    .formatted(seconds),
+                            row -> Message.of("formula.time-goes-back").with("row", Long.valueOf(row)));
+        }
+        return seconds;
+    }
+}

@@ -1,0 +1,107 @@
+package io.landfall.totals.figure;
+
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.contract.internal.formula.Node;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A formula over a run, a period or a group, with its names resolved. docs/reference/reports/figures.md has the language.
+ *
+ * @param leaves the parts that {@link Evaluator} does not calculate
+ */
+public record Figure(
+        String formula, Node root, Map<Node, Leaf> leaves, DatasetContract own, List<DatasetContract> others) {
+
+    /** What a part of a figure stands for: an {@link Aggregate}, another figure or a parameter. */
+    public sealed interface Leaf permits Aggregate, Named, Parameter {}
+
+    record Named(Figure figure) implements Leaf {}
+
+    record Parameter(String name) implements Leaf {}
+
+    /**
+     * Parses a figure of a dataset.
+     *
+     * @param others only those that its author may see; any other is as unknown as one that does not exist
+     * @throws FormulaException at the first mistake
+     */
+    public static Figure parse(String formula, DatasetContract own, List<DatasetContract> others) {
+        return new FigureParser(own, others).parse(formula);
+    }
+
+    /** The formula of the total that the contract gives a column. */
+    public static String totalOf(DatasetContract contract, String column) {
+        return (contract.overview().summaries().means().containsKey(column) ? "AVERAGE(" : "SUM(")
+                + FormulaText.bracketed(contract.formulaNames().spelling(column)) + ")";
+    }
+
+    /** The formula to store: it has the names of datasets, since another dataset may get the same title later. */
+    public String pinned() {
+        return withDatasets(formula, others, DatasetContract::dataset);
+    }
+
+    /** A stored formula for people, with the titles of datasets unless these are ambiguous. */
+    public static String titled(String formula, List<DatasetContract> others) {
+        return withDatasets(
+                formula,
+                others,
+                other -> FigureParser.called(other.title(), others).equals(List.of(other))
+                        ? other.title()
+                        : other.dataset());
+    }
+
+    private static String withDatasets(
+            String formula, List<DatasetContract> others, Function<DatasetContract, String> name) {
+        return FormulaText.withDatasets(formula, written -> {
+            List<DatasetContract> found = FigureParser.called(written, others);
+            return found.size() == 1 ? name.apply(found.get(0)) : written;
+        });
+    }
+
+    /** The names of the other datasets that it reads, also through named figures. */
+    public List<String> datasets() {
+        return all(Aggregate.class)
+                .map(Aggregate::dataset)
+                .filter(name -> !name.equals(own.dataset()))
+                .distinct()
+                .toList();
+    }
+
+    /** The names that are neither columns nor figures. Only the files show whether they have such parameters. */
+    public List<String> parameters() {
+        return all(Parameter.class).map(Parameter::name).distinct().toList();
+    }
+
+    /** The columns of its own dataset that it aggregates. */
+    public List<String> columns() {
+        return columnsOf(own.dataset());
+    }
+
+    /** The same for any dataset. */
+    public List<String> columnsOf(String dataset) {
+        return all(Aggregate.class)
+                .filter(aggregate -> aggregate.dataset().equals(dataset))
+                .flatMap(aggregate -> aggregate.term().columns().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The unit of its column, if it is one aggregate of one column; else empty. */
+    public String unit() {
+        if (leaves.get(root) instanceof Named named) {
+            return named.figure().unit();
+        }
+        return leaves.get(root) instanceof Aggregate aggregate ? aggregate.unit() : "";
+    }
+
+    <T extends Leaf> Stream<T> all(Class<T> kind) {
+        return leaves.values().stream()
+                .flatMap(leaf -> leaf instanceof Named named
+                        ? named.figure().all(kind)
+                        : Stream.of(leaf).filter(kind::isInstance).map(kind::cast));
+    }
+}

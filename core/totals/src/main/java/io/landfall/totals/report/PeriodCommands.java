@@ -1,0 +1,28 @@
+package io.landfall.totals.report;
+
+import io.landfall.contract.event.EventData.ReportReady;
+import java.util.Optional;
+
+/** The commands that ask for the reports of {@code onChange}, and of closed periods. */
+public final class PeriodCommands {
+    /** Begins their ids. The bot asks for their revisions, too, so that a backlog does not revise each of its periods. */
+    public static final String PREFIX = ReportReady.AUTOMATIC + "period-";
+
+    /** Follows the period in the id of a report that closing or an acceptance asks for. These have revisions of their own. */
+    public static final String CLOSED = "closed";
+
+    private PeriodCommands() {}
+
+    /** What the ids of the {@code onChange} reports of one dataset and period share; empty for other commands. */
+    public static Optional<String> openPeriod(Optional<String> commandId) {
+        return commandId
+                .filter(id -> id.startsWith(PREFIX) && !isOfClosedPeriod(commandId))
+                .map(id -> id.substring(0, id.lastIndexOf('-')));
+    }
+
+    public static boolean isOfClosedPeriod(Optional<String> commandId) {
+        return commandId
+                .filter(id -> id.startsWith(PREFIX) && id.contains("-" + CLOSED))
+                .isPresent();
+    }
+}

@@ -1,5 +1,0 @@
-/** The cells of a stored file, as it came and as people have corrected it. */
-@NullMarked
-package io.landfall.engine.cell;
-
-import org.jspecify.annotations.NullMarked;

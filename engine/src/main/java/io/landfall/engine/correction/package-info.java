@@ -1,5 +1,0 @@
-/** Keeps corrected rows with their records when a file is read in another way. */
-@NullMarked
-package io.landfall.engine.correction;
-
-import org.jspecify.annotations.NullMarked;

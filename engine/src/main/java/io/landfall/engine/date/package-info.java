@@ -1,5 +1,0 @@
-/** The date that a file is "as of", from its rows, its title, or the name of its sheet, file or folder. */
-@NullMarked
-package io.landfall.engine.date;
-
-import org.jspecify.annotations.NullMarked;

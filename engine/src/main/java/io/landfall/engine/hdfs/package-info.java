@@ -1,5 +1,0 @@
-/** Landfall's files on HDFS. */
-@NullMarked
-package io.landfall.engine.hdfs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Compares and adds up the stored rows of versions. Everything in memory is a cache of the Parquet parts. */
-@NullMarked
-package io.landfall.engine.history.rows;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads a file to its end, and finds its tables, their ranges and its companions. */
-@NullMarked
-package io.landfall.engine.inspection;
-
-import org.jspecify.annotations.NullMarked;

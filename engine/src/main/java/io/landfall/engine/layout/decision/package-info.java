@@ -1,5 +1,0 @@
-/** Settles what is ambiguous by a given answer, or raises a question. */
-@NullMarked
-package io.landfall.engine.layout.decision;
-
-import org.jspecify.annotations.NullMarked;

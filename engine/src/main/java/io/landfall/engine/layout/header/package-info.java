@@ -1,5 +1,0 @@
-/** Finds the delimiter and the header, and matches the header with the columns of a contract. */
-@NullMarked
-package io.landfall.engine.layout.header;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Which lines below a header are rows: the signs of each line, their weights, the best whole reading, its doubts and its checks. */
-@NullMarked
-package io.landfall.engine.layout.line;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds in a file what the marks of its contract describe. */
-@NullMarked
-package io.landfall.engine.layout.mark;
-
-import org.jspecify.annotations.NullMarked;

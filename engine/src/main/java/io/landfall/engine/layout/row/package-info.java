@@ -1,5 +1,0 @@
-/** Separates the rows of a table from totals, headings and remarks. */
-@NullMarked
-package io.landfall.engine.layout.row;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The arithmetic of a table: which lines are the sums of others, and whether a stated total agrees. It sees no words. */
-@NullMarked
-package io.landfall.engine.layout.sum;
-
-import org.jspecify.annotations.NullMarked;

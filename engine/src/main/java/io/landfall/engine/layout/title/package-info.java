@@ -1,5 +1,0 @@
-/** Finds values above the header by the words around them. */
-@NullMarked
-package io.landfall.engine.layout.title;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Ranges of landed files, read into batches of byte slices. */
-@NullMarked
-package io.landfall.engine.parsing;
-
-import org.jspecify.annotations.NullMarked;

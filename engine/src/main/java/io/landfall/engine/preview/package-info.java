@@ -1,5 +1,0 @@
-/** What people look at in a file, as requests for the worker. */
-@NullMarked
-package io.landfall.engine.preview;
-
-import org.jspecify.annotations.NullMarked;

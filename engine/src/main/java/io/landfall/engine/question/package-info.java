@@ -1,5 +1,0 @@
-/** The catalogue of questions. The kind, subject and scope of a question make its id, which stored answers name: they never change. */
-@NullMarked
-package io.landfall.engine.question;
-
-import org.jspecify.annotations.NullMarked;

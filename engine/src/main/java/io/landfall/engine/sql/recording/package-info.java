@@ -1,5 +1,0 @@
-/** The SQL of a recording's time, spikes, phases and limits. It is only text; {@code engine.sql} runs it. */
-@NullMarked
-package io.landfall.engine.sql.recording;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The columns of parts, and samples of rows as these columns hold them. */
-@NullMarked
-package io.landfall.engine.storage.schema;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a contract makes of a file, without storing anything. */
-@NullMarked
-package io.landfall.engine.trial;
-
-import org.jspecify.annotations.NullMarked;

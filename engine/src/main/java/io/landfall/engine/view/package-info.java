@@ -1,5 +1,0 @@
-/** Shows a file as Landfall reads it, and turns what people point at into marks. */
-@NullMarked
-package io.landfall.engine.view;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Carries out requests in child processes, with limits of time and memory. */
-@NullMarked
-package io.landfall.engine.worker;
-
-import org.jspecify.annotations.NullMarked;

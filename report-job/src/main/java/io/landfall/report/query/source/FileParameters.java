@@ -1,0 +1,164 @@
+package io.landfall.report.query.source;
+
+import io.landfall.contract.event.ReportField;
+import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.message.Message;
+import io.landfall.report.ledger.SourceFile;
+import io.landfall.totals.mark.MarkValues;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+
+/** The values that came with a report's files: what people call them, and which fields of the form they fill. */
+public final class FileParameters {
+    public static final String COLUMNS =
+            "position INT, file STRING, name STRING, label STRING, value STRING, shown STRING, field STRING";
+
+    private static final String TITLE = "title.";
+    private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}№]+");
+    private static final Pattern BETWEEN_UNITS = Pattern.compile("[\\s,;\\[\\]()]+");
+    private static final Pattern CLOCK_OR_NOTHING = Pattern.compile("(?i)[ymdhs]{1,4}([-:./][ymdhs]{2,4}){1,6}|-*");
+
+    private final ReportSource source;
+    private final Map<String, String> fieldsByKey = new HashMap<>();
+    private final List<Parameter> parameters = new ArrayList<>();
+
+    /** The field is empty if it fills none. */
+    private record Parameter(String file, String name, String label, String value, String field) {}
+
+    public FileParameters(ReportSource source) {
+        this.source = source;
+        source.form()
+                .file()
+                .fields()
+                .forEach((name, field) -> Stream.of(
+                                List.of(name),
+                                field.keys(),
+                                field.title().byLanguage().values())
+                        .flatMap(Collection::stream)
+                        .forEach(key -> fieldsByKey.putIfAbsent(words(key), name)));
+        ParameterOrder order = new ParameterOrder(source.contract());
+        Set<String> units = source.contract().columns().stream()
+                .flatMap(column -> column.unit().stream())
+                .flatMap(BETWEEN_UNITS::splitAsStream)
+                .collect(Collectors.toSet());
+        for (SourceFile file : source.sealed()) {
+            LedgerEntry entry = file.entry();
+            Map<String, String> values = new TreeMap<>(order);
+            values.putAll(entry.parameters());
+            values.entrySet().removeIf(line -> listsUnits(line.getKey(), line.getValue(), units));
+            values.forEach((name, value) -> {
+                String label = label(name, entry.parameters().keySet());
+                parameters.add(new Parameter(file.label(), name, label, value, field(name, label)));
+            });
+        }
+    }
+
+    /** Whether a line of the title is the units of the columns. A colon in {@code hh:mm} may have split it into a name and a value. */
+    private static boolean listsUnits(String name, String value, Set<String> units) {
+        if (!name.startsWith(TITLE)) {
+            return false;
+        }
+        String key = name.substring(TITLE.length());
+        List<String> words = BETWEEN_UNITS
+                .splitAsStream(key.matches("\\d+") ? value : key + ":" + value)
+                .filter(word -> !CLOCK_OR_NOTHING.matcher(word).matches())
+                .toList();
+        return words.size() > 1 && 4 * words.stream().filter(units::contains).count() > 3L * words.size();
+    }
+
+    /** The rows of {@code parameter_labels}. */
+    public List<Row> rows() {
+        boolean isOfSeveral =
+                parameters.stream().map(Parameter::file).distinct().count() > 1;
+        List<Row> rows = new ArrayList<>();
+        for (Parameter one : parameters) {
+            rows.add(RowFactory.create(
+                    rows.size(),
+                    one.file(),
+                    one.name(),
+                    (isOfSeveral ? one.file() + ": " : "") + one.label(),
+                    one.value(),
+                    shown(one.value()),
+                    one.field().isEmpty() ? null : one.field()));
+        }
+        return rows;
+    }
+
+    List<ReportField> fields() {
+        List<ReportField> fields = new ArrayList<>();
+        source.form().file().fields().forEach((name, field) -> {
+            String given = parameters.stream()
+                    .filter(one -> one.field().equals(name) && !one.value().isBlank())
+                    .map(one -> shown(one.value()))
+                    .distinct()
+                    .collect(Collectors.joining("; "));
+            fields.add(new ReportField(
+                    name,
+                    field.title().byLanguage(),
+                    given.isEmpty() ? source.typed().getOrDefault(name, "") : given,
+                    !given.isEmpty()));
+        });
+        return fields;
+    }
+
+    private String shown(String value) {
+        return MarkValues.written(value, source.language());
+    }
+
+    /** {@code list.crew.0.last_name} becomes {@code Crew 1, last name}. */
+    private String label(String name, Set<String> names) {
+        Optional<String> declared = source.names().label(name, source.language());
+        if (declared.isPresent()) {
+            return declared.get();
+        }
+        if (name.startsWith(TITLE)) {
+            String key = name.substring(TITLE.length());
+            return key.matches("\\d+") ? Message.of("form.heading").in(source.language()) : key;
+        }
+        List<String> keys = List.of(name.split("\\.(?![\\s,)]|$)", -1));
+        StringBuilder label = new StringBuilder();
+        for (int i = 1; i < keys.size(); i++) {
+            String key = keys.get(i);
+            if (key.matches("\\d{1,6}")) {
+                String first = String.join(".", keys.subList(0, i)) + ".0";
+                boolean isList = names.stream().anyMatch(other -> other.equals(first) || other.startsWith(first + "."));
+                label.append(' ').append(isList ? Integer.toString(Integer.parseInt(key) + 1) : key);
+            } else {
+                label.append(i > 1 ? ", " : "").append(key.replace('_', ' '));
+            }
+        }
+        String text = label.toString().strip();
+        // Short keys are symbols, whose case has a meaning.
+        return text.matches("(?s)\\p{Ll}{3}.*")
+                ? text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1)
+                : text;
+    }
+
+    private String field(String name, String label) {
+        String path = name.replaceFirst("\\.\\d+$", "");
+        String last = path.substring(path.lastIndexOf('.') + 1);
+        return Stream.of(path, path.substring(path.indexOf('.') + 1), label)
+                .map(key -> fieldsByKey.getOrDefault(words(key), ""))
+                .filter(field -> !field.isEmpty())
+                .findFirst()
+                .orElse(source.form().file().fields().containsKey(last) ? last : "");
+    }
+
+    private static String words(String key) {
+        return NO_WORD.matcher(key.toLowerCase(Locale.ROOT).replace('ё', 'е'))
+                .replaceAll(" ")
+                .strip();
+    }
+}
