@@ -66,7 +66,6 @@ public record BotSettings(
         Map<String, URI> tools) {
     private static final String TOKEN = "[A-Za-z0-9:_-]{1,200}";
 
-    /** Copies the collections. */
     public BotSettings {
         allowed = Set.copyOf(allowed);
         chats = List.copyOf(chats);

@@ -24,7 +24,6 @@ public final class AcceptButton implements ButtonAction {
 
     private final PendingCommands commands;
 
-    /** Takes its parts. */
     public AcceptButton(PendingCommands commands) {
         this.commands = commands;
     }

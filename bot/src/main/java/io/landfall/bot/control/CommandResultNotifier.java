@@ -13,7 +13,6 @@ public final class CommandResultNotifier implements EventReaction {
     private final PendingCommands commands;
     private final PausedDatasets paused;
 
-    /** Takes its parts. */
     public CommandResultNotifier(PendingCommands commands, PausedDatasets paused) {
         this.commands = commands;
         this.paused = paused;

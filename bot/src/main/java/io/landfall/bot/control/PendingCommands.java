@@ -33,7 +33,6 @@ public final class PendingCommands implements WorkbookOrders.Recipient {
     private final CommandRecords records;
     private final Clock clock;
 
-    /** Takes its parts. */
     public PendingCommands(OutgoingMessages messages, OutgoingEvents events, CommandRecords records, Clock clock) {
         this.records = records;
         this.messages = messages;

@@ -23,7 +23,6 @@ public final class MailFailures {
     private final Chats chats;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public MailFailures(Chats chats, OutgoingMessages messages) {
         this.chats = chats;
         this.messages = messages;

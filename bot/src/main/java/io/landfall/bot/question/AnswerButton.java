@@ -29,7 +29,6 @@ public final class AnswerButton implements ButtonAction {
     private final FileStates files;
     private final PendingCommands commands;
 
-    /** Takes its parts. */
     public AnswerButton(FileStates files, PendingCommands commands) {
         this.files = files;
         this.commands = commands;

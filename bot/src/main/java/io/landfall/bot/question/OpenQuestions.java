@@ -30,7 +30,6 @@ public final class OpenQuestions {
     private final Chats chats;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public OpenQuestions(Datasets datasets, Chats chats, OutgoingMessages messages) {
         this.datasets = datasets;
         this.chats = chats;

@@ -28,7 +28,6 @@ public final class QuestionsCommand implements BotCommand, ButtonAction {
     private final OpenQuestions questions;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public QuestionsCommand(FileStates files, OpenQuestions questions, OutgoingMessages messages) {
         this.files = files;
         this.questions = questions;

@@ -36,7 +36,6 @@ public final class CheckReports {
     private final LedgerFiles hdfs;
     private final PageChanges pages;
 
-    /** Takes its parts. */
     public CheckReports(Database database, Reports reports, Histories histories, LedgerFiles hdfs, PageChanges pages) {
         this.database = database;
         this.reports = reports;

@@ -21,7 +21,6 @@ public final class GoneDocuments {
     private final PageChanges pages;
     private final CloudFolder cloud;
 
-    /** Takes its parts. */
     public GoneDocuments(Database database, Reports reports, OutboxDocuments outbox, PageChanges pages) {
         this.database = database;
         this.reports = reports;

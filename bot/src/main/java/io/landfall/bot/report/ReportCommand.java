@@ -38,7 +38,6 @@ public final class ReportCommand implements BotCommand, ButtonAction {
     private final PendingCommands commands;
     private final Clock clock;
 
-    /** Takes its parts. */
     public ReportCommand(Datasets datasets, OutgoingMessages messages, PendingCommands commands, Clock clock) {
         this.datasets = datasets;
         this.messages = messages;

@@ -36,7 +36,6 @@ public final class ReportDeliveries implements DeliveryReaction {
     private final Datasets datasets;
     private final Clock clock;
 
-    /** Takes its parts. */
     public ReportDeliveries(OutgoingMessages messages, OutgoingEvents events, Datasets datasets, Clock clock) {
         this.messages = messages;
         this.events = events;

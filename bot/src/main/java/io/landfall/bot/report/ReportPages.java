@@ -39,7 +39,6 @@ public final class ReportPages implements WebFeature {
     private final WebCommands commands;
     private final Clock clock;
 
-    /** Takes its parts. */
     public ReportPages(
             Database database,
             Reports reports,

@@ -33,7 +33,6 @@ public final class BotStatusCommand implements BotCommand {
     private final LastSeen lastSeen;
     private final Clock clock;
 
-    /** Takes its parts. */
     public BotStatusCommand(
             OwedFiles owed,
             FileStates files,

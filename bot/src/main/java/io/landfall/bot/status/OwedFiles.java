@@ -27,7 +27,6 @@ public final class OwedFiles {
     private final KeptTotals totals;
     private final Clock clock;
 
-    /** Takes its parts. */
     public OwedFiles(Datasets datasets, KeptTotals totals, Clock clock) {
         this.datasets = datasets;
         this.totals = totals;

@@ -54,7 +54,6 @@ public final class SenderInbox {
      */
     public record Stored(String path, String fileId, boolean isData) {}
 
-    /** Takes its parts. */
     public SenderInbox(Database database, InboxFolder inbox, Clock clock) {
         this.database = database;
         this.inbox = inbox;

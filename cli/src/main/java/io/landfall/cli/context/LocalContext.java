@@ -22,7 +22,6 @@ import java.util.TreeMap;
  */
 public record LocalContext(Home home, Map<String, String> environment, Terminal terminal) {
 
-    /** Copies the map. */
     public LocalContext {
         environment = Map.copyOf(environment);
     }

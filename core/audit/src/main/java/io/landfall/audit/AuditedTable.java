@@ -23,7 +23,6 @@ public record AuditedTable(
      */
     public record Columns(List<Field> fields, char delimiter, boolean mayHaveSums) {
 
-        /** Copies the list. */
         public Columns {
             fields = List.copyOf(fields);
         }

@@ -12,7 +12,6 @@ import java.util.List;
  */
 public record Finding(Kind kind, int entry, String sheet, List<Long> lines, Message text) {
 
-    /** Copies the list. */
     public Finding {
         lines = List.copyOf(lines);
     }

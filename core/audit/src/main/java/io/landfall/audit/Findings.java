@@ -11,7 +11,6 @@ import java.util.List;
  */
 public record Findings(List<Finding> faults, List<Check> checks, Statement statement) {
 
-    /** Copies the lists. */
     public Findings {
         faults = List.copyOf(faults);
         checks = List.copyOf(checks);

@@ -37,7 +37,6 @@ public record RowTally(
     /** A row with its figures. */
     public record End(long line, List<Double> figures) {}
 
-    /** Copies the lists. */
     public RowTally {
         faults = List.copyOf(faults);
         ends = List.copyOf(ends);

@@ -46,7 +46,6 @@ public record Deployment(
     /** Its name in the logs of earlier versions. */
     private static final String FORMER_NAME = "operator";
 
-    /** Copies the map. */
     public Deployment {
         times = Map.copyOf(times);
         coded = coded.beside(message.orElse(""));

@@ -33,7 +33,6 @@ public record Release(String id, Path jar, List<String> stateful) {
     private static final Pattern JAR = Pattern.compile("landfall-flink-job-[0-9][0-9A-Za-z.]*(-SNAPSHOT)?\\.jar");
     private static final int SHORT = 12;
 
-    /** Copies the list. */
     public Release {
         stateful = List.copyOf(stateful);
     }

@@ -58,7 +58,6 @@ public sealed interface ArrivalNotice extends Serializable {
             List<CompanionFile> companions)
             implements ArrivalNotice {
 
-        /** Copies the list. */
         public SettledFile {
             companions = List.copyOf(companions);
         }
@@ -82,7 +81,6 @@ public sealed interface ArrivalNotice extends Serializable {
      */
     record SettledFiles(String dataset, List<SettledFile> files) implements ArrivalNotice {
 
-        /** Copies the list. */
         public SettledFiles {
             files = List.copyOf(files);
         }

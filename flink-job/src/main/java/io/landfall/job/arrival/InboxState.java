@@ -22,7 +22,6 @@ record InboxState(
     /** The state before the first scan. */
     static final InboxState EMPTY = new InboxState(KnownFilesSnapshot.NONE, List.of(), 0, Optional.empty(), false);
 
-    /** Copies the list. */
     InboxState {
         pending = List.copyOf(pending);
     }

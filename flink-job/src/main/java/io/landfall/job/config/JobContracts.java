@@ -55,7 +55,6 @@ public final class JobContracts implements Serializable {
      * @param full datasets that take all space that their contracts allow
      */
     public record InForce(int number, Map<String, DatasetContract> byDataset, Set<String> full) {
-        /** Copies the collections. */
         public InForce {
             byDataset = Collections.unmodifiableMap(new TreeMap<>(byDataset));
             full = Set.copyOf(full);

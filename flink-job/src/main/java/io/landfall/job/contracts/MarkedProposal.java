@@ -25,7 +25,6 @@ public final class MarkedProposal {
     private final Hdfs hdfs;
     private final Path inbox;
 
-    /** Takes its parts. */
     public MarkedProposal(JobContracts contracts, Hdfs hdfs, Path inbox) {
         this.contracts = contracts;
         this.hdfs = hdfs;

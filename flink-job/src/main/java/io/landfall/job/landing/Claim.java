@@ -26,7 +26,6 @@ import java.util.Optional;
  */
 public record Claim(
         UnitRef unit, LocalDate date, String contract, List<ClaimedFile> files, Optional<Reprocess> reprocess) {
-    /** Copies the list. */
     public Claim {
         files = List.copyOf(files);
     }
@@ -65,7 +64,6 @@ public record Claim(
 
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean wasActive) {
 
-        /** Copies the map. */
         public Reprocess {
             answers = Map.copyOf(answers);
         }

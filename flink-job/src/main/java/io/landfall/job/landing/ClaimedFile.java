@@ -35,7 +35,6 @@ public record ClaimedFile(
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         Map<String, String> lastingAnswers) {
-    /** Copies the list. */
     public ClaimedFile {
         companions = List.copyOf(companions);
         lastingAnswers = Map.copyOf(lastingAnswers);

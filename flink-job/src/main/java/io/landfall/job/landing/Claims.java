@@ -10,7 +10,6 @@ import java.util.List;
  * @param events what is to be published
  */
 public record Claims(List<Claim> claims, List<StageEvent> events) {
-    /** Copies the lists. */
     public Claims {
         claims = List.copyOf(claims);
         events = List.copyOf(events);

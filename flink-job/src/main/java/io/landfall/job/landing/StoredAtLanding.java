@@ -27,7 +27,6 @@ public record StoredAtLanding(List<FileResult> files) implements RangeContext.St
         }
     }
 
-    /** Copies the list. */
     public StoredAtLanding {
         files = List.copyOf(files);
     }

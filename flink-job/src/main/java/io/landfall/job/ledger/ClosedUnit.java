@@ -13,7 +13,6 @@ import java.util.Map;
  * @param summaries of the stored rows, by file id; they only save reading
  */
 public record ClosedUnit(UnitRef unit, List<LedgerEntry> entries, Map<String, RowSummary> summaries, Instant at) {
-    /** Copies the collections. */
     public ClosedUnit {
         entries = List.copyOf(entries);
         summaries = Map.copyOf(summaries);

@@ -12,7 +12,6 @@ public record QueueState(List<String> taken, List<RangeSplit> pending) {
     /** Nothing taken yet. */
     public static final QueueState EMPTY = new QueueState(List.of(), List.of());
 
-    /** Copies the lists. */
     public QueueState {
         taken = List.copyOf(taken);
         pending = List.copyOf(pending);

@@ -30,7 +30,6 @@ public record SplitDone(
         List<FileResult> files,
         Optional<Failure> failure,
         Optional<SplitKeys> keys) {
-    /** Copies the list. */
     public SplitDone {
         files = List.copyOf(files);
     }

@@ -7,13 +7,11 @@ public final class ReportRefusedException extends RuntimeException {
 
     private final Message coded;
 
-    /** Takes the message for people. */
     public ReportRefusedException(Message message) {
         super(message.english());
         this.coded = message;
     }
 
-    /** Takes the message for people and the cause. */
     public ReportRefusedException(Message message, Throwable cause) {
         super(message.english(), cause);
         this.coded = message;

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResultTable(String name, List<String> columns, List<Row> rows) {
 
-    /** Copies the lists. */
     public ResultTable {
         columns = List.copyOf(columns);
         rows = List.copyOf(rows);

@@ -15,7 +15,6 @@ public final class BrakeRuns {
 
     private BrakeRuns() {}
 
-    /** Takes the folder. */
     public static void main(String[] arguments) throws IOException {
         Path folder = Files.createDirectories(Path.of(arguments[0]));
         for (int run = 1; run <= 3; run++) {

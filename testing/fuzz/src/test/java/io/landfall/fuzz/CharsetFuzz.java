@@ -13,7 +13,6 @@ import java.util.List;
 public final class CharsetFuzz {
     private CharsetFuzz() {}
 
-    /** Takes one input. */
     public static void take(byte[] bytes) throws IOException {
         Input input = new Input(bytes);
         String declared = input.oneOf(CsvDialect.FIND_CHARSET, "UTF-8", "windows-1251", "UTF-16", "UTF-16LE");

@@ -14,7 +14,6 @@ public final class ContainerFuzz {
 
     private ContainerFuzz() {}
 
-    /** Takes one input. */
     public static void take(byte[] bytes) throws IOException {
         Input input = new Input(bytes);
         int step = 1 + input.choice(200);

@@ -10,7 +10,6 @@ public final class ContractReaderFuzz {
 
     private ContractReaderFuzz() {}
 
-    /** Takes one input. */
     public static void take(byte[] bytes) {
         try {
             ContractReader.read("any.odcs.yaml", bytes);

@@ -17,7 +17,6 @@ public final class EventFuzz {
 
     private EventFuzz() {}
 
-    /** Takes one input. */
     public static void take(byte[] bytes) {
         Input input = new Input(bytes);
         EventType type = input.oneOf(EventType.values());

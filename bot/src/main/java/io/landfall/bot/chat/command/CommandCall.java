@@ -16,7 +16,6 @@ import java.util.List;
  */
 public record CommandCall(
         String key, Person person, long chatId, String messageKey, List<String> arguments, Texts texts) {
-    /** Copies the list. */
     public CommandCall {
         arguments = List.copyOf(arguments);
     }

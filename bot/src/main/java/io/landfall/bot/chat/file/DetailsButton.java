@@ -19,7 +19,6 @@ public final class DetailsButton implements ButtonAction {
     private final Datasets datasets;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public DetailsButton(FileStates files, Datasets datasets, OutgoingMessages messages) {
         this.datasets = datasets;
         this.files = files;

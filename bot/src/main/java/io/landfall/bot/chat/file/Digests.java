@@ -38,7 +38,6 @@ public final class Digests {
     private final OutgoingMessages messages;
     private final Clock clock;
 
-    /** Takes its parts. */
     public Digests(Database database, Datasets datasets, Chats chats, OutgoingMessages messages, Clock clock) {
         this.database = database;
         this.datasets = datasets;

@@ -36,7 +36,6 @@ public final class FileFigures {
     private final ReceiptWriter receipts;
     private final Clock clock;
 
-    /** Takes its parts. */
     public FileFigures(
             Database database, Datasets datasets, KeptFileTotals totals, ReceiptWriter receipts, Clock clock) {
         this.database = database;

@@ -59,7 +59,6 @@ public final class FileNotifier implements EventReaction {
     private final Duration eraseAfter;
     private final Clock clock;
 
-    /** Takes its parts. */
     public FileNotifier(
             Digests digests,
             FileFigures figures,

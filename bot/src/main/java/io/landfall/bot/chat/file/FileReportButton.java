@@ -17,7 +17,6 @@ public final class FileReportButton implements ButtonAction {
     private final Reports reports;
     private final ReportDeliveries deliveries;
 
-    /** Takes its parts. */
     public FileReportButton(FileStates files, Reports reports, ReportDeliveries deliveries) {
         this.files = files;
         this.reports = reports;

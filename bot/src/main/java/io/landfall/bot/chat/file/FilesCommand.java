@@ -30,7 +30,6 @@ public final class FilesCommand implements BotCommand, ButtonAction {
     private final Datasets datasets;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public FilesCommand(FileStates files, Datasets datasets, OutgoingMessages messages) {
         this.files = files;
         this.datasets = datasets;

@@ -32,7 +32,6 @@ public final class RejectsButton implements ButtonAction, DeliveryReaction {
     private final WorkbookOrders workbooks;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public RejectsButton(
             FileStates files, PendingCommands commands, WorkbookOrders workbooks, OutgoingMessages messages) {
         this.files = files;

@@ -37,7 +37,6 @@ public final class ReportNotifier implements EventReaction {
     private final Chats chats;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public ReportNotifier(
             ReportDeliveries deliveries,
             FormRecipients recipients,

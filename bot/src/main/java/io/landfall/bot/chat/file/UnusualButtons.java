@@ -30,7 +30,6 @@ public final class UnusualButtons implements ButtonAction {
     private final PendingCommands commands;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public UnusualButtons(FileStates files, PendingCommands commands, OutgoingMessages messages) {
         this.files = files;
         this.commands = commands;

@@ -33,7 +33,6 @@ public final class WaitingFiles {
     private final Datasets datasets;
     private final CloudFolder cloud;
 
-    /** Takes its parts. */
     public WaitingFiles(
             Database database,
             FileStates files,

@@ -35,7 +35,6 @@ public final class AnswerUpdates {
     private final OutgoingMessages messages;
     private final Chats chats;
 
-    /** Takes its parts. */
     public AnswerUpdates(
             Database database,
             Persons persons,

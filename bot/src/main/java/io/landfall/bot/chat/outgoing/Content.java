@@ -22,7 +22,6 @@ public sealed interface Content {
      * @param silent whether the phone stays quiet
      */
     record Text(String html, List<List<Button>> buttons, boolean silent) implements Content {
-        /** Copies the rows. */
         public Text {
             buttons = buttons.stream().map(List::copyOf).toList();
         }
@@ -42,7 +41,6 @@ public sealed interface Content {
      * @param caption HTML below the documents
      */
     record Report(String reportId, String dataset, List<Document> documents, String caption) implements Content {
-        /** Copies the list. */
         public Report {
             documents = List.copyOf(documents);
         }

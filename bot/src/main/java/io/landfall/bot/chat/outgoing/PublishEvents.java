@@ -16,7 +16,6 @@ public final class PublishEvents {
     private final EventTarget publisher;
     private final Clock clock;
 
-    /** Takes its parts. */
     public PublishEvents(Database database, OutgoingEvents events, EventTarget publisher, Clock clock) {
         this.database = database;
         this.events = events;

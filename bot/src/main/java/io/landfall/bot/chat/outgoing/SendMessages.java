@@ -42,7 +42,6 @@ public final class SendMessages {
     private volatile Optional<OutgoingMessage> upload = Optional.empty();
     private Optional<Signal> uploader = Optional.empty();
 
-    /** Takes its parts. */
     public SendMessages(
             Database database,
             OutgoingMessages messages,

@@ -19,7 +19,6 @@ public record Subscription(boolean all, Set<String> datasets) {
 
     private static final String EVERY = "*";
 
-    /** Copies the set. */
     public Subscription {
         datasets = Set.copyOf(datasets);
     }

@@ -26,7 +26,6 @@ public final class PersonButton implements ButtonAction {
     private final CommandRecords records;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public PersonButton(Persons persons, CommandRecords records, OutgoingMessages messages) {
         this.persons = persons;
         this.records = records;

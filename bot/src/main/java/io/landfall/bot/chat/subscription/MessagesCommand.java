@@ -31,7 +31,6 @@ public final class MessagesCommand implements BotCommand, ButtonAction {
     private final Chats chats;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public MessagesCommand(Datasets datasets, Chats chats, OutgoingMessages messages) {
         this.datasets = datasets;
         this.chats = chats;

@@ -2,7 +2,6 @@ package io.landfall.bot.chat.telegram;
 
 /** Telegram could not be asked; another try may succeed. */
 public final class UnreachableException extends Exception {
-    /** Takes the reason. */
     public UnreachableException(String message, Throwable cause) {
         super(message, cause);
     }

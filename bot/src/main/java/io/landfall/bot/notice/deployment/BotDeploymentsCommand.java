@@ -15,7 +15,6 @@ public final class BotDeploymentsCommand implements BotCommand {
 
     private final Deployments deployments;
 
-    /** Takes its parts. */
     public BotDeploymentsCommand(Deployments deployments) {
         this.deployments = deployments;
     }

@@ -17,7 +17,6 @@ public final class DeploymentNotifier implements EventReaction {
     private final Chats chats;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public DeploymentNotifier(Deployments deployments, Chats chats, OutgoingMessages messages) {
         this.deployments = deployments;
         this.chats = chats;

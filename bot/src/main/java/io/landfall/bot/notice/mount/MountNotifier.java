@@ -18,7 +18,6 @@ public final class MountNotifier implements EventReaction {
     private final Chats chats;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public MountNotifier(Mounts mounts, Mails mails, Chats chats, OutgoingMessages messages) {
         this.mounts = mounts;
         this.mails = mails;

@@ -18,7 +18,6 @@ public record Receipt(
         List<Line> lines,
         List<String> remarks,
         boolean isComplete) {
-    /** Copies the lists. */
     public Receipt {
         lines = List.copyOf(lines);
         remarks = List.copyOf(remarks);

@@ -34,7 +34,6 @@ public final class ReceiptWriter {
     private final Datasets datasets;
     private final KeptFileTotals totals;
 
-    /** Takes its parts. */
     public ReceiptWriter(Datasets datasets, KeptFileTotals totals) {
         this.datasets = datasets;
         this.totals = totals;

@@ -66,7 +66,6 @@ public final class SendReceipts implements EventReaction, WorkbookOrders.Recipie
     private final WorkbookOrders workbooks;
     private final Clock clock;
 
-    /** Takes its parts. */
     public SendReceipts(
             Database database,
             Datasets datasets,

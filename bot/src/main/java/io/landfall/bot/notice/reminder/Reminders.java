@@ -39,7 +39,6 @@ public final class Reminders {
     private final SenderMessages messages;
     private final Clock clock;
 
-    /** Takes its parts. */
     public Reminders(Database database, Datasets datasets, KeptTotals totals, SenderMessages messages, Clock clock) {
         this.database = database;
         this.datasets = datasets;

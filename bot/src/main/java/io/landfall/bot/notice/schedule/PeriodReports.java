@@ -89,7 +89,6 @@ public final class PeriodReports {
         }
     }
 
-    /** Takes its parts. */
     public PeriodReports(
             Database database,
             Datasets datasets,

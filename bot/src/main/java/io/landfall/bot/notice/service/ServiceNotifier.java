@@ -22,7 +22,6 @@ public final class ServiceNotifier implements EventReaction {
     private final Chats chats;
     private final OutgoingMessages messages;
 
-    /** Takes its parts. */
     public ServiceNotifier(Services services, Mails mails, Chats chats, OutgoingMessages messages) {
         this.services = services;
         this.mails = mails;

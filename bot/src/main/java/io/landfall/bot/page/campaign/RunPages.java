@@ -56,7 +56,6 @@ public final class RunPages implements WebFeature {
     private final KeptExtremes extremes = new KeptExtremes(contracts);
     private final Map<String, Campaign> campaigns = new ConcurrentHashMap<>();
 
-    /** Takes its parts. */
     public RunPages(
             Database database,
             RowsDatabase rows,

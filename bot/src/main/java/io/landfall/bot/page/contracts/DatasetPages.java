@@ -47,7 +47,6 @@ public final class DatasetPages implements WebFeature {
     private final OverviewPages overview;
     private final ProposalTrials trials;
 
-    /** Takes its parts. */
     public DatasetPages(
             Database database,
             Datasets datasets,

@@ -62,7 +62,6 @@ public final class FilePages implements WebFeature {
     private final WebCommands commands;
     private final Duration eraseAfter;
 
-    /** Takes its parts. */
     public FilePages(
             Database database,
             FileStates files,

@@ -27,7 +27,6 @@ public final class SamplePages implements WebFeature {
     private final LedgerFiles hdfs;
     private final Datasets datasets;
 
-    /** Takes its parts. */
     public SamplePages(WebCommands commands, WorkerAnswers worker, LedgerFiles hdfs, Datasets datasets) {
         this.datasets = datasets;
         this.commands = commands;

@@ -53,7 +53,6 @@ public final class BuilderPages implements WebFeature {
     private final boolean hasMail;
     private final Clock clock;
 
-    /** Takes its parts. */
     public BuilderPages(
             Datasets datasets,
             LedgerFiles hdfs,

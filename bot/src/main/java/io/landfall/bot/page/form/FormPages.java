@@ -39,7 +39,6 @@ public final class FormPages implements WebFeature {
     private final WebCommands commands;
     private final Clock clock;
 
-    /** Takes its parts. */
     public FormPages(Datasets datasets, FormStore store, ContractFiles hdfs, WebCommands commands, Clock clock) {
         this.forms = new FormRoutes(datasets, store);
         this.hdfs = hdfs;

@@ -40,7 +40,6 @@ public final class LinkActions implements WebFeature {
     private final Clock clock;
     private final Map<Links.Holder, List<Instant>> changes = new HashMap<>();
 
-    /** Takes its parts. */
     public LinkActions(LinkGate gate, Database database, WebCommands commands, RejectPages rejects, Clock clock) {
         this.gate = gate;
         this.database = database;

@@ -54,7 +54,6 @@ public final class LinkPage implements WebFeature {
     private record Known(
             List<Owed> owed, List<Listed> files, String fileId, Optional<OwnFile> open, List<FileView> returned) {}
 
-    /** Takes its parts. */
     public LinkPage(
             LinkGate gate,
             Database database,

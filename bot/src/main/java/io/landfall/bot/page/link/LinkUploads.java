@@ -25,7 +25,6 @@ public final class LinkUploads implements WebFeature {
     private final SenderInbox inbox;
     private final CommandRecords records;
 
-    /** Takes its parts. */
     public LinkUploads(LinkGate gate, Database database, SenderInbox inbox, CommandRecords records) {
         this.gate = gate;
         this.database = database;

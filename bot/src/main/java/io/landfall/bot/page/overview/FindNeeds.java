@@ -32,7 +32,6 @@ public final class FindNeeds {
     private final FollowAudits audits;
     private final Attention attention;
 
-    /** Takes its parts. */
     public FindNeeds(Datasets datasets, OpenQuestions questions, Histories histories, FollowAudits audits) {
         this.datasets = datasets;
         this.questions = questions;

@@ -42,7 +42,6 @@ public final class HomePage implements WebFeature {
     private final LedgerFiles hdfs;
     private final FileStates files = new FileStates();
 
-    /** Takes its parts. */
     public HomePage(
             Database database,
             Datasets datasets,

@@ -30,7 +30,6 @@ public final class OverviewPages implements WebFeature {
     private final FindNeeds needs;
     private final Clock clock;
 
-    /** Takes its parts. */
     public OverviewPages(Database database, Datasets datasets, KeptTotals totals, FindNeeds needs, Clock clock) {
         this.database = database;
         this.datasets = datasets;

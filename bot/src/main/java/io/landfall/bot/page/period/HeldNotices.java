@@ -48,7 +48,6 @@ public final class HeldNotices implements ButtonAction {
     private final Clock clock;
     private final Map<String, List<HeldChange>> shown = new ConcurrentHashMap<>();
 
-    /** Takes its parts. */
     public HeldNotices(
             Database database,
             Datasets datasets,

@@ -53,7 +53,6 @@ public final class PeriodPages implements WebFeature {
     private final WebCommands commands;
     private final Clock clock;
 
-    /** Takes its parts. */
     public PeriodPages(
             Database database,
             Datasets datasets,

@@ -51,7 +51,6 @@ public final class RejectPages implements WebFeature {
     private final LedgerFiles hdfs;
     private final Datasets datasets;
 
-    /** Takes its parts. */
     public RejectPages(
             Database database, WebCommands commands, WorkerAnswers worker, LedgerFiles hdfs, Datasets datasets) {
         this.database = database;

@@ -23,7 +23,6 @@ public final class DeliveryPage implements WebFeature {
     private final KeptTotals totals;
     private final Clock clock;
 
-    /** Takes its parts. */
     public DeliveryPage(Database database, Datasets datasets, KeptTotals totals, Clock clock) {
         this.database = database;
         this.datasets = datasets;

@@ -43,7 +43,6 @@ public final class SheetPages implements WebFeature {
     private final Worker worker;
     private final WebCommands commands;
 
-    /** Takes its parts. */
     public SheetPages(
             Database database,
             FileStates files,

@@ -30,7 +30,6 @@ public final class TakeEvents {
     private final List<EventReaction> reactions;
     private final Clock clock;
 
-    /** Takes its parts. */
     public TakeEvents(Database database, LastSeen lastSeen, List<EventReaction> reactions, Clock clock) {
         this.database = database;
         this.lastSeen = lastSeen;

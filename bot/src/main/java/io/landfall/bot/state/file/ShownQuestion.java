@@ -27,7 +27,6 @@ import java.util.stream.IntStream;
 public record ShownQuestion(FileState first, List<FileRef> files, long count, boolean shared) {
     private static final Pattern ACTION = Pattern.compile("([0-9]|[a-z]+\\.[0-9a-f]{1,16})(?:-(file|all))?(-lasting)?");
 
-    /** Copies the list. */
     public ShownQuestion {
         files = List.copyOf(files);
     }

@@ -72,7 +72,6 @@ public record Verdict(
      * @param gaps why targets lack its rows
      */
     public record Kept(Version version, FileStatus status, long rows, Optional<Other> successor, List<Message> gaps) {
-        /** Copies the list. */
         public Kept {
             gaps = List.copyOf(gaps);
         }

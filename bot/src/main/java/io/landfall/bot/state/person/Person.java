@@ -18,7 +18,6 @@ public record Person(long id, String name, Role role, List<String> datasets) {
     /** The start of the sequence {@code account_id}. Telegram's numbers have at most 52 bits. */
     private static final long FIRST_ACCOUNT = 100_000_000_000_000_000L;
 
-    /** Copies the list. */
     public Person {
         datasets = List.copyOf(datasets);
     }

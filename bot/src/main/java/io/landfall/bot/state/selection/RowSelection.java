@@ -54,7 +54,6 @@ public record RowSelection(String dataset, Map<Key, String> choices, List<RowFil
         }
     }
 
-    /** Copies the collections. */
     public RowSelection {
         choices = Collections.unmodifiableMap(new TreeMap<>(choices));
         filters = filters.stream().distinct().toList();

@@ -24,7 +24,6 @@ public record FileTotals(
     /** Of a file whose rows are not in PostgreSQL. */
     public static final FileTotals NONE = new FileTotals(0, Optional.empty(), Optional.empty(), List.of(), Map.of());
 
-    /** Copies the collections. */
     public FileTotals {
         sums = List.copyOf(sums);
         units = Map.copyOf(units);

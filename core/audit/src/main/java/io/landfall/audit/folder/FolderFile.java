@@ -10,7 +10,6 @@ import java.util.Set;
  * @param keptBeside the ids of the files beside which a person lets its rows count
  */
 public record FolderFile(String id, String scope, FolderRows rows, boolean isEndedByPerson, Set<String> keptBeside) {
-    /** Copies the set. */
     public FolderFile {
         keptBeside = Set.copyOf(keptBeside);
     }

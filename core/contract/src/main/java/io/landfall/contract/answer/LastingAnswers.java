@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  */
 public record LastingAnswers(List<Lasting> answers) {
 
-    /** Copies the list. */
     public LastingAnswers {
         answers = List.copyOf(answers);
     }

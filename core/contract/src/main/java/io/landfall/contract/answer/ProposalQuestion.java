@@ -12,7 +12,6 @@ import java.util.Optional;
  */
 public record ProposalQuestion(String dataset, String given, Message text, List<Message> choices) {
 
-    /** Copies the list. */
     public ProposalQuestion {
         choices = List.copyOf(choices);
     }

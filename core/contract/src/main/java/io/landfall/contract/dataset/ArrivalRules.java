@@ -44,7 +44,6 @@ public record ArrivalRules(
     /** Default time that a file and its companions wait for each other. */
     public static final Duration DEFAULT_WAIT = Duration.ofMinutes(10);
 
-    /** Copies the lists. */
     public ArrivalRules {
         include = List.copyOf(include);
         exclude = List.copyOf(exclude);

@@ -63,7 +63,6 @@ public record Column(
     /** Local times may be ahead of UTC as much as this. */
     private static final Duration AHEAD = Duration.ofHours(14);
 
-    /** Copies the list. */
     public Column {
         allowed = List.copyOf(allowed);
     }

@@ -78,7 +78,6 @@ public sealed interface ColumnType {
      * @param no texts that mean false, besides {@code false} and {@code 0}
      */
     record Bool(List<String> yes, List<String> no) implements ColumnType {
-        /** Copies the lists. */
         public Bool {
             yes = List.copyOf(yes);
             no = List.copyOf(no);

@@ -19,7 +19,6 @@ public record Companion(String name, String suffix, boolean required, List<Param
     public static final Pattern NUMBER =
             Pattern.compile("[+-]?(?:\\d{1,30}(?:\\.\\d{0,30})?|\\.\\d{1,30})(?:[eE][+-]?\\d{1,3})?");
 
-    /** Copies the list. */
     public Companion {
         parameters = List.copyOf(parameters);
     }
@@ -42,7 +41,6 @@ public record Companion(String name, String suffix, boolean required, List<Param
             Optional<String> pattern,
             List<String> allowed) {
 
-        /** Copies the list. */
         public Parameter {
             allowed = List.copyOf(allowed);
         }

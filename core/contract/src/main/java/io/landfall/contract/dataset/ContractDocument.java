@@ -27,7 +27,6 @@ record ContractDocument(String file, JsonNode root, Map<JsonPointer, Place> plac
      */
     record Place(int line, int column, int keyLine, int keyColumn, String text) {}
 
-    /** Copies the map. */
     ContractDocument {
         places = Map.copyOf(places);
     }

@@ -26,7 +26,6 @@ public record ContractSql(
         List<Computed> columns,
         List<Check> checks,
         Optional<Evaluation> evaluated) {
-    /** Copies the collections. */
     public ContractSql {
         tables = List.copyOf(tables);
         lists = Map.copyOf(lists);

@@ -45,7 +45,6 @@ public record CsvDialect(
     /** Comma, double quote, UTF-8, a header in the first line. */
     public static final CsvDialect DEFAULT = of("UTF-8", ',', '"', 0, '.', List.of());
 
-    /** Copies the lists. */
     public CsvDialect {
         numberSymbols = List.copyOf(numberSymbols);
         nullWords = List.copyOf(nullWords);
@@ -156,7 +155,6 @@ public record CsvDialect(
      * @param rename replacements that are applied to the header's names, in order
      */
     public record HeaderLayout(boolean present, int skipLines, boolean unitsLine, List<Replacement> rename) {
-        /** Copies the list. */
         public HeaderLayout {
             rename = List.copyOf(rename);
         }

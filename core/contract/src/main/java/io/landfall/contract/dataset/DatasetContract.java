@@ -49,7 +49,6 @@ public record DatasetContract(
         OverviewColumns overview,
         Optional<SeriesRules> series) {
 
-    /** Copies the lists. */
     public DatasetContract {
         columns = List.copyOf(columns);
         preprocess = List.copyOf(preprocess);

@@ -33,7 +33,6 @@ public record FileRules(
     public static final FileRules NONE =
             new FileRules(UnexpectedColumns.IGNORE, 0, Long.MAX_VALUE, Optional.empty(), EmptyFile.SEAL);
 
-    /** Copies the lists. */
     public FileRules {
         delivery = List.copyOf(delivery);
         keys = keys.stream().map(List::copyOf).toList();

@@ -20,7 +20,6 @@ public record OverviewColumns(
 
     static final String PROPERTY = "landfall.overview";
 
-    /** Copies the list. */
     public OverviewColumns {
         sums = List.copyOf(sums);
     }

@@ -34,7 +34,6 @@ public record PublishRules(
     public static final PublishRules DEFAULT = new PublishRules(
             true, Optional.empty(), 1, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
 
-    /** Copies the list. */
     public PublishRules {
         files = List.copyOf(files);
     }
@@ -57,7 +56,6 @@ public record PublishRules(
      * @param columns the primary key
      */
     public record SameKey(List<String> columns, Kept kept) {
-        /** Copies the list. */
         public SameKey {
             columns = List.copyOf(columns);
         }
@@ -71,7 +69,6 @@ public record PublishRules(
      * @param partition columns whose rows lie together
      */
     public record KeyTable(String table, List<String> key, List<String> partition) {
-        /** Copies the lists. */
         public KeyTable {
             key = List.copyOf(key);
             partition = List.copyOf(partition);

@@ -64,7 +64,6 @@ public record ReadingRules(
             List.of(),
             List.of());
 
-    /** Copies the collections. */
     public ReadingRules {
         open = List.copyOf(open);
         ignoredColumns = List.copyOf(ignoredColumns);

@@ -55,7 +55,6 @@ public record ReportBinding(
         }
     }
 
-    /** Copies the maps. */
     public ReportBinding {
         columns = Map.copyOf(columns);
         options = Map.copyOf(options);

@@ -17,7 +17,6 @@ public record ReportNames(
     /** Nothing is declared. */
     public static final ReportNames NONE = new ReportNames(Map.of(), Map.of(), false);
 
-    /** Copies the maps. */
     public ReportNames {
         title = Map.copyOf(title);
         labels = Map.copyOf(labels);

@@ -15,7 +15,6 @@ public record SignRule(String column, List<String> negative, List<String> positi
     /** The property of a column that declares it. */
     public static final String PROPERTY = "landfall.sign";
 
-    /** Copies the lists. */
     public SignRule {
         negative = List.copyOf(negative);
         positive = List.copyOf(positive);

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 public record LocalText(Map<String, String> byLanguage) {
     private static final String ANY = "";
 
-    /** Copies the map. */
     public LocalText {
         byLanguage = Map.copyOf(byLanguage);
     }

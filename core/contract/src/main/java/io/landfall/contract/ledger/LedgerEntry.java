@@ -106,7 +106,6 @@ public record LedgerEntry(
     /** Key of the time when this entry was written. */
     public static final String SEALED = "sealed";
 
-    /** Copies the collections. */
     public LedgerEntry {
         rejectsByRule = Map.copyOf(rejectsByRule);
         firstRejects = List.copyOf(firstRejects);

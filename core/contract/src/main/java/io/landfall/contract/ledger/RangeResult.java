@@ -16,7 +16,6 @@ import java.util.Map;
 public record RangeResult(
         int range, long start, long end, RowCounts rows, Map<String, Long> rejectsByRule, List<Part> parts) {
 
-    /** Copies the collections. */
     public RangeResult {
         rejectsByRule = Map.copyOf(rejectsByRule);
         parts = List.copyOf(parts);

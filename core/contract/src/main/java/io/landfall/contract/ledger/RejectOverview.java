@@ -28,7 +28,6 @@ public record RejectOverview(
         long matching,
         List<Message> corrections,
         List<Lasting> lasting) {
-    /** Copies the collections. */
     public RejectOverview {
         titles = Map.copyOf(titles);
         causes = List.copyOf(causes);
@@ -52,7 +51,6 @@ public record RejectOverview(
             Message example,
             List<Value> values,
             List<Proposal> proposals) {
-        /** Copies the lists. */
         public Cause {
             values = List.copyOf(values);
             proposals = List.copyOf(proposals);

@@ -16,7 +16,6 @@ import java.util.Optional;
  */
 public record RejectedRows(
         FileRef file, List<String> columns, List<Row> rows, long all, Optional<RejectOverview> overview) {
-    /** Copies the lists. */
     public RejectedRows {
         columns = List.copyOf(columns);
         rows = List.copyOf(rows);
@@ -39,7 +38,6 @@ public record RejectedRows(
      */
     public record Row(
             long row, Optional<Long> line, String reason, List<Integer> faulty, List<String> texts, Message coded) {
-        /** Copies the lists. */
         public Row {
             faulty = List.copyOf(faulty);
             texts = List.copyOf(texts);

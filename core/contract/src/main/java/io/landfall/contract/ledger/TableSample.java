@@ -13,7 +13,6 @@ public record TableSample(List<Column> columns, List<List<String>> rows, long de
     /** More different values are not counted. */
     public static final int MOST_DIFFERENT = 1_000;
 
-    /** Copies the lists. */
     public TableSample {
         columns = List.copyOf(columns);
         rows = rows.stream().map(List::copyOf).toList();

@@ -32,7 +32,6 @@ public record Fields(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> periods,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> mergedOnce,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> filledDown) {
-    /** Copies the collections. */
     public Fields {
         columns = List.copyOf(columns);
         sources = Map.copyOf(sources);

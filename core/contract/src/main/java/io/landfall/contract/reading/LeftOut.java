@@ -11,7 +11,6 @@ public record LeftOut(Kind kind, long count, List<Long> first) {
     /** How many line numbers are kept. */
     public static final int MAX_NAMED = 5;
 
-    /** Copies the list. */
     public LeftOut {
         first = List.copyOf(first);
     }

@@ -31,7 +31,6 @@ public record Lines(
     /** For formats in which every record is a row. */
     public static final Lines NONE = new Lines(0, 0, 1, "", List.of());
 
-    /** Copies the lists. */
     public Lines {
         leftOut = List.copyOf(leftOut);
         groups = List.copyOf(groups);

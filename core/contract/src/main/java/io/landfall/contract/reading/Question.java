@@ -36,7 +36,6 @@ public record Question(
     /** The subject of the question about the date of one file that states none. */
     public static final String OWN_DATE = "own-date";
 
-    /** Copies the list. */
     public Question {
         choices = List.copyOf(choices);
     }
@@ -85,7 +84,6 @@ public record Question(
      * @param rows the first rows that this answer gives; none if it refuses the file, or if they are not known
      */
     public record Choice(String value, Message label, List<String> columns, List<List<String>> rows) {
-        /** Copies the lists. */
         public Choice {
             columns = List.copyOf(columns);
             rows = rows.stream().map(List::copyOf).toList();

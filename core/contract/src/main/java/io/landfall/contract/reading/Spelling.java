@@ -25,7 +25,6 @@ public record Spelling(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> missing,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Trait> traits,
         Optional<Conversion> conversion) {
-    /** Copies the lists. */
     public Spelling {
         missing = List.copyOf(missing);
         traits = List.copyOf(traits);

@@ -26,7 +26,6 @@ public record Syntax(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String place,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> names,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int transposedFrom) {
-    /** Copies the lists. */
     public Syntax {
         cuts = List.copyOf(cuts);
         names = List.copyOf(names);

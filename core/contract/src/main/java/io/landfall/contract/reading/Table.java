@@ -27,7 +27,6 @@ public record Table(
         boolean sampled,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String charset,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> titles) {
-    /** Copies the maps. */
     public Table {
         spellings = Map.copyOf(spellings);
         titles = Map.copyOf(titles);

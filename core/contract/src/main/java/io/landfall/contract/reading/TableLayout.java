@@ -31,7 +31,6 @@ public record TableLayout(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Check> checks,
         Optional<Statement> statement) {
 
-    /** Copies the collections. */
     public TableLayout {
         tables = List.copyOf(tables);
         answers = Map.copyOf(answers);

@@ -18,7 +18,6 @@ public record Total(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String label,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> values,
         Verdict verdict) {
-    /** Copies the map. */
     public Total {
         values = Map.copyOf(values);
     }

@@ -30,7 +30,6 @@ public record DeliveryRules(ChronoUnit every, int latency, LocalTime by, ZoneId 
 
     private static final Pattern TIME = Pattern.compile("(\\d\\d:\\d\\d) *(\\S*)");
 
-    /** Copies the list. */
     public DeliveryRules {
         files = List.copyOf(files);
     }

@@ -12,7 +12,6 @@ public record ExcusedPeriods(List<Excuse> excuses) {
     /** In place of a sender's name: all files of the period. */
     public static final String ALL = "";
 
-    /** Copies the list. */
     public ExcusedPeriods {
         excuses = List.copyOf(excuses);
     }

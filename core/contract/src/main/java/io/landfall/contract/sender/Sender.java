@@ -28,7 +28,6 @@ public record Sender(
         boolean expected,
         String id,
         List<String> formerNames) {
-    /** Copies the lists. */
     public Sender {
         files = List.copyOf(files);
         formerNames = List.copyOf(formerNames);

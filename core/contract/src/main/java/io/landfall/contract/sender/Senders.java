@@ -34,7 +34,6 @@ public record Senders(List<Sender> all, List<String> columns) {
     /** In 2026/03, the month is not the folder of a shop with that number. */
     private static final Pattern PART_OF_DATE = Pattern.compile("\\d\\d?|(?:19|20)\\d\\d");
 
-    /** Copies the lists. */
     public Senders {
         all = List.copyOf(all);
         columns = List.copyOf(columns);

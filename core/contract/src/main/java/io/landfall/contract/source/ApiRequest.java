@@ -21,7 +21,6 @@ public record ApiRequest(
         String address,
         Map<String, String> headers,
         Optional<Paging> paging) {
-    /** Copies the map. */
     public ApiRequest {
         headers = Map.copyOf(headers);
     }

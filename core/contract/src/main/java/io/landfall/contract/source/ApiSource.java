@@ -41,7 +41,6 @@ public record ApiSource(
     /** Format of a day as a number of seconds since 1970. */
     private static final String EPOCH = "epoch";
 
-    /** Copies the collections. */
     public ApiSource {
         headers = Map.copyOf(headers);
         variables = List.copyOf(variables);
@@ -64,7 +63,6 @@ public record ApiSource(
      * @param values all that it takes
      */
     public record Variable(String name, List<Value> values) {
-        /** Copies the list. */
         public Variable {
             values = List.copyOf(values);
         }
@@ -77,7 +75,6 @@ public record ApiSource(
      * @param fields such as {@code latitude}; none of a plain value
      */
     public record Value(String name, Map<String, String> fields) {
-        /** Copies the map. */
         public Value {
             fields = Map.copyOf(fields);
         }

@@ -4,7 +4,6 @@ import java.util.List;
 
 /** Inputs that the collector hands over together. */
 public record CollectedInputs(List<CollectedInput> inputs) {
-    /** Copies the list. */
     public CollectedInputs {
         inputs = List.copyOf(inputs);
     }

@@ -18,7 +18,6 @@ public record StreamWindow(
     /** Follows the topic's name in the name of the one for rows that come too late. */
     public static final String LATE = ".late";
 
-    /** Copies the lists. */
     public StreamWindow {
         by = List.copyOf(by);
         figures = List.copyOf(figures);

@@ -8,7 +8,6 @@ import java.util.Map;
  * @param contracts SHA-256 of each dataset's contract, by dataset
  */
 public record CandidateContracts(Map<String, String> contracts) {
-    /** Copies the map. */
     public CandidateContracts {
         contracts = Map.copyOf(contracts);
     }

@@ -17,7 +17,6 @@ public record ColumnMatches(
         Map<String, String> known,
         Optional<FileRef> example,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> likely) {
-    /** Copies the maps. */
     public ColumnMatches {
         known = Map.copyOf(known);
         likely = Map.copyOf(likely);

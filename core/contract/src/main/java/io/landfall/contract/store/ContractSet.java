@@ -40,7 +40,6 @@ public record ContractSet(
     /** Before the first contract. */
     static final ContractSet NONE = new ContractSet(0, Instant.EPOCH, "", List.of(), Map.of(), Optional.empty());
 
-    /** Copies the collections. */
     public ContractSet {
         changes = List.copyOf(changes);
         editedFrom = Map.copyOf(editedFrom);

@@ -48,7 +48,6 @@ public record ProposedContract(
         int answered,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<List<Edit>> edits,
         Optional<Survey> survey) {
-    /** Copies the lists. */
     public ProposedContract {
         rejects = List.copyOf(rejects);
         questions = List.copyOf(questions);
@@ -185,7 +184,6 @@ public record ProposedContract(
             int chosen,
             Message coded,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<Message> codedAnswers) {
-        /** Copies the list. */
         public Question {
             answers = List.copyOf(answers);
             coded = coded.beside(text);

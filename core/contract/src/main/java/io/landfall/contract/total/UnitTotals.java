@@ -21,7 +21,6 @@ public record UnitTotals(List<Part> parts) {
     /** Of a column that has one unit. */
     public static final UnitTotals NONE = new UnitTotals(List.of());
 
-    /** Copies the list. */
     public UnitTotals {
         parts = List.copyOf(parts);
     }

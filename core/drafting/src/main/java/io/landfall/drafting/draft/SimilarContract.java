@@ -27,7 +27,6 @@ public record SimilarContract(String dataset, List<Message> differences) {
     private static final int NAMED = 3;
     private static final int LONGEST_NAME = 40;
 
-    /** Copies the list. */
     public SimilarContract {
         differences = List.copyOf(differences);
     }

@@ -68,7 +68,6 @@ public record ContractTrial(
         Optional<Statement> statement,
         Map<String, String> parameters,
         Map<ResultTable, List<Map<String, Optional<Object>>>> results) {
-    /** Copies the list. */
     public ContractTrial {
         violations = List.copyOf(violations);
     }

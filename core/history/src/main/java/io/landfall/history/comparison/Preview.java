@@ -20,7 +20,6 @@ public record Preview(List<String> headers, List<List<String>> rows) {
 
     private static final int MAX_ROWS_OF_A_KIND = 6;
 
-    /** Copies the lists. */
     public Preview {
         headers = List.copyOf(headers);
         rows = List.copyOf(rows);

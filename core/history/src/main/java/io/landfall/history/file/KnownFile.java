@@ -16,7 +16,6 @@ import java.util.Optional;
  * @param held what it held last; of a copy or a former name, that version is at another path
  */
 public record KnownFile(Place place, FileStatus status, List<Version> versions, Optional<Version> held) {
-    /** Copies the list. */
     public KnownFile {
         versions = List.copyOf(versions);
     }

@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param question the id of the file whose question it waits with, mostly its own; empty if its rows count
  */
 public record Doubted(Profile profile, List<String> kinds, Optional<String> question) {
-    /** Copies the list. */
     public Doubted {
         kinds = List.copyOf(kinds);
     }

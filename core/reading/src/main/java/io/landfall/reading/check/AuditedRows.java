@@ -14,7 +14,6 @@ import java.util.List;
  */
 public record AuditedRows(RowTally tally, Statement statement, List<Check> checks) {
 
-    /** Copies the list. */
     public AuditedRows {
         checks = List.copyOf(checks);
     }

@@ -36,7 +36,6 @@ public record FileChecks(List<Check> checks, List<Message> reasons, Optional<Sta
 
     private static final int MAX_AMOUNTS = 3;
 
-    /** Copies the lists. */
     public FileChecks {
         checks = List.copyOf(checks);
         reasons = List.copyOf(reasons);

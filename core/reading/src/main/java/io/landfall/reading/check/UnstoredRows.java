@@ -25,7 +25,6 @@ public record UnstoredRows(
         }
     }
 
-    /** Copies the maps. */
     public UnstoredRows {
         amounts = Map.copyOf(amounts);
         rejected = Map.copyOf(rejected);

@@ -51,7 +51,6 @@ public final class HeaderHistory {
      * @param isSummed whether its column is added up
      */
     public record Field(String header, CellKind kind, List<String> values, boolean isSummed) {
-        /** Copies the list. */
         public Field {
             values = List.copyOf(values);
         }
@@ -96,7 +95,6 @@ public final class HeaderHistory {
      * @param date what it is "as of"; files without one come first, in the given order
      */
     public record File(String name, Optional<LocalDate> date, List<Field> fields) {
-        /** Copies the list. */
         public File {
             fields = List.copyOf(fields);
         }

@@ -39,7 +39,6 @@ public record Inspection(
         Map<String, String> parameters,
         List<Growth> growth) {
 
-    /** Copies the lists. */
     public Inspection {
         header = List.copyOf(header);
         entries = List.copyOf(entries);

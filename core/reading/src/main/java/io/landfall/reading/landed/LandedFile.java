@@ -62,7 +62,6 @@ public record LandedFile(
 
         Optional<TableLayout> layout,
         Optional<String> sender) {
-    /** Copies the collections. */
     public LandedFile {
         header = List.copyOf(header);
         entries = List.copyOf(entries);

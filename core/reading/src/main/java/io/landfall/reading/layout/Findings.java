@@ -78,7 +78,6 @@ public record Findings(
         }
     }
 
-    /** Copies the maps. */
     public Findings {
         sums = Map.copyOf(sums);
         replaced = Map.copyOf(replaced);

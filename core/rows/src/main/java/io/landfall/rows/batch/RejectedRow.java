@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
  */
 public record RejectedRow(long row, long line, List<Fault> faults, String raw, String sheet) {
 
-    /** Copies the list. */
     public RejectedRow {
         faults = List.copyOf(faults);
     }

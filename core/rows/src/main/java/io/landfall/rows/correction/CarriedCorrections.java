@@ -50,7 +50,6 @@ public record CarriedCorrections(Corrections corrections, List<Message> notes) {
     private static final Pattern EITHER_ORDER = Pattern.compile("^\\s*\\d{1,2}[./-]\\d{1,2}[./-]\\d");
     private static final Pattern EITHER_SIGN = Pattern.compile("\\d[.,]\\d{3}(?!\\d)");
 
-    /** Copies the list. */
     public CarriedCorrections {
         notes = List.copyOf(notes);
     }

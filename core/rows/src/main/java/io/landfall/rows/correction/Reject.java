@@ -20,7 +20,6 @@ import java.util.Map;
  */
 public record Reject(
         RejectedRow why, List<String> texts, RangeContext context, CellCheck cells, boolean isFirstFaultOfRow) {
-    /** Copies the list. */
     public Reject {
         texts = List.copyOf(texts);
     }

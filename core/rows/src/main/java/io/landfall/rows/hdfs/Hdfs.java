@@ -253,7 +253,6 @@ public final class Hdfs implements ContractFiles {
     /** Takes the children of a folder, one after the other. */
     @FunctionalInterface
     public interface Visitor {
-        /** Takes one. */
         void visit(Child child) throws IOException;
     }
 

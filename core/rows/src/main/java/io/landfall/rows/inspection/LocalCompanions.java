@@ -18,7 +18,6 @@ import java.util.Map;
  * @param missing file names of required companions that are not there
  */
 public record LocalCompanions(Map<String, String> parameters, List<String> missing) {
-    /** Copies the collections. */
     public LocalCompanions {
         parameters = Map.copyOf(parameters);
         missing = List.copyOf(missing);

@@ -17,7 +17,6 @@ import java.util.Optional;
 public record KeyFile(String path, long keys, List<Span> bounds, Optional<Integer> sortedBy) {
     static final int BUFFER_BYTES = 64 << 10;
 
-    /** Copies the list. */
     public KeyFile {
         bounds = List.copyOf(bounds);
     }

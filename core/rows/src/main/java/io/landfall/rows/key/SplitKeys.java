@@ -12,7 +12,6 @@ import java.util.Map;
  * @param files one for each key of the contract
  */
 public record SplitKeys(long positions, Map<Long, RowPlace> tables, List<KeyFile> files) {
-    /** Copies the collections. */
     public SplitKeys {
         tables = Map.copyOf(tables);
         files = List.copyOf(files);

@@ -52,7 +52,6 @@ public record Corrections(
     /** No corrections. */
     public static final Corrections NONE = new Corrections(new TreeMap<>(), List.of(), List.of(), List.of());
 
-    /** Copies the collections. */
     public Corrections {
         rows = Collections.unmodifiableNavigableMap(new TreeMap<>(rows));
         replacements = List.copyOf(replacements);
@@ -70,7 +69,6 @@ public record Corrections(
         /** How many places are kept. */
         public static final int MAX_NAMED = 20;
 
-        /** Copies the lists. */
         public Drop {
             rows = rows.stream().sorted().toList();
             first = first.stream().limit(MAX_NAMED).toList();

@@ -42,7 +42,6 @@ public record Manifest(
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         Map<String, String> answers) {
-    /** Copies the lists. */
     public Manifest {
         files = List.copyOf(files);
         splits = List.copyOf(splits);

@@ -42,7 +42,6 @@ public record SqlInputs(
 
     private static final Logger LOG = LoggerFactory.getLogger(SqlInputs.class);
 
-    /** Copies the collections. */
     public SqlInputs {
         others = List.copyOf(others);
         sameKeys = sameKeys.map(Map::copyOf);
@@ -57,7 +56,6 @@ public record SqlInputs(
      * @param ended those of its rows that did not count, if there were any
      */
     public record OtherFile(String dataset, String key, List<String> parts, Optional<RowSet> ended) {
-        /** Copies the list. */
         public OtherFile {
             parts = List.copyOf(parts);
         }

@@ -23,7 +23,6 @@ public record ColumnFigures(
     /** Size limit of a short list. */
     public static final int MAX_VALUES = 20;
 
-    /** Copies the map. */
     public ColumnFigures {
         values = values.isEmpty() ? Map.of() : Map.copyOf(values);
     }

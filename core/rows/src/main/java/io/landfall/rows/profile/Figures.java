@@ -10,7 +10,6 @@ import java.util.Map;
  * @param columns by their names
  */
 public record Figures(long sampled, Map<String, ColumnFigures> columns) {
-    /** Copies the map. */
     public Figures {
         columns = Map.copyOf(columns);
     }

@@ -143,7 +143,6 @@ public final class ComputedParts {
 
     /** Takes a rejected row. */
     public interface Taker {
-        /** Takes one. */
         void take(RejectedRow row) throws IOException;
     }
 

@@ -38,7 +38,6 @@ public record FileResult(
     /** So many of a file's bad rows are shown to people at once. */
     static final int MAX_FIRST_REJECTS = 3;
 
-    /** Copies the lists. */
     public FileResult {
         ranges = List.copyOf(ranges);
         firstRejects = List.copyOf(firstRejects);

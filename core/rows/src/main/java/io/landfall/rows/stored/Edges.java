@@ -17,7 +17,6 @@ public record Edges(Edge first, Edge last) {
      * @param hashes of {@link RowShape#probed} columns; none if the rows are too many
      */
     public record Edge(long time, List<Integer> hashes) {
-        /** Copies the list. */
         public Edge {
             hashes = hashes.size() > MAX_ROWS ? List.of() : List.copyOf(hashes);
         }

@@ -19,7 +19,6 @@ public record RowSummary(
     /** So many distinct values don't identify a delivery. */
     static final int MANY = 16;
 
-    /** Copies the list. */
     public RowSummary {
         months = List.copyOf(months);
     }

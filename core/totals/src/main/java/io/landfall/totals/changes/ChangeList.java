@@ -18,7 +18,6 @@ public record ChangeList(List<ListedChange> changes, Optional<Long> older) {
     /** Each change is one request, so a page ends early rather than search for long. */
     private static final int MAX_HIDDEN = 500;
 
-    /** Copies the list. */
     public ChangeList {
         changes = List.copyOf(changes);
     }

@@ -27,7 +27,6 @@ import java.util.Optional;
 public record FormColumns(List<Choice> columns, List<String> unmatched, boolean isConfirmed) {
     public static final String FILE = "columns.json";
 
-    /** Copies the lists. */
     public FormColumns {
         columns = List.copyOf(columns);
         unmatched = List.copyOf(unmatched);

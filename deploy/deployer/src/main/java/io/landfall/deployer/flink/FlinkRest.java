@@ -193,7 +193,6 @@ public final class FlinkRest {
             Optional<String> restoreFrom,
             boolean mayLoseState,
             boolean claim) {
-        /** Copies the list. */
         public Start {
             arguments = List.copyOf(arguments);
         }

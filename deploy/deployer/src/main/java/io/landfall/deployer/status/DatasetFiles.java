@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  * @param entries the newest one of each file that is of interest
  */
 public record DatasetFiles(DatasetState state, List<LedgerEntry> entries) {
-    /** Copies the list. */
     public DatasetFiles {
         entries = List.copyOf(entries);
     }

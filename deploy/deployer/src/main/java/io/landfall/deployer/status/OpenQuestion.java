@@ -25,7 +25,6 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
     private static final int MAX_NAMES = 5;
     private static final int MAX_COLUMNS = 6;
 
-    /** Copies the list. */
     public OpenQuestion {
         files = List.copyOf(files);
     }

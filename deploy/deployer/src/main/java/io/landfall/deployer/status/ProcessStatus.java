@@ -30,7 +30,6 @@ public record ProcessStatus(
         Optional<String> problem,
         Optional<String> resting) {
 
-    /** Copies the list. */
     public ProcessStatus {
         ports = List.copyOf(ports);
     }

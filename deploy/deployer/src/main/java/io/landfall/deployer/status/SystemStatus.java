@@ -34,7 +34,6 @@ public record SystemStatus(
         Optional<String> upgrade,
         List<AuditList> audits) {
 
-    /** Copies the lists. */
     public SystemStatus {
         processes = List.copyOf(processes);
         files = List.copyOf(files);

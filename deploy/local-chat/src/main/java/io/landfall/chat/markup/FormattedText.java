@@ -9,7 +9,6 @@ import java.util.Optional;
 
 /** Plain text with entities over it. The text holds no markup; what looks like markup in it is just text. */
 public record FormattedText(String text, List<Entity> entities) {
-    /** Copies the entities. */
     public FormattedText {
         entities = List.copyOf(entities);
     }

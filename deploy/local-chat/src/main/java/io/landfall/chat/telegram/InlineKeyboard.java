@@ -4,7 +4,6 @@ import java.util.List;
 
 /** The rows of buttons under a message. */
 public record InlineKeyboard(List<List<InlineButton>> inlineKeyboard) {
-    /** Copies the rows. */
     public InlineKeyboard {
         inlineKeyboard = inlineKeyboard.stream().map(List::copyOf).toList();
     }

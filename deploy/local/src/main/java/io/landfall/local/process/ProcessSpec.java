@@ -49,7 +49,6 @@ public record ProcessSpec(
         Set<String> restarts,
         List<String> program) {
 
-    /** Copies the collections. */
     public ProcessSpec {
         libs = List.copyOf(libs);
         jvm = List.copyOf(jvm);

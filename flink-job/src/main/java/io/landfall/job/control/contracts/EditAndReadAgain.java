@@ -37,7 +37,6 @@ public final class EditAndReadAgain implements Handler {
     /** Kept for a replay, by when the files no longer wait. */
     private record Plan(List<FileRef> sources) {}
 
-    /** Takes its parts. */
     public EditAndReadAgain(EditContract editing, JobContracts contracts, Hdfs hdfs, ClaimEach each) {
         this.editing = editing;
         this.contracts = contracts;

@@ -24,7 +24,6 @@ public final class EditContract implements Handler {
     private final ProposeAgain drafting;
     private final ProposedContracts proposals;
 
-    /** Takes its parts. */
     public EditContract(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
         this.changes = new ContractChanges(contracts, hdfs, clock);
         this.commits = Commits.of(hdfs);

@@ -58,7 +58,6 @@ public final class ExtendContract implements Handler {
             List<String> files,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<FileRef> sources) {}
 
-    /** Takes its parts. */
     public ExtendContract(JobContracts contracts, Hdfs hdfs, ClaimEach each, Clock clock) {
         this.contracts = contracts;
         this.hdfs = hdfs;

@@ -40,7 +40,6 @@ public final class JoinDataset implements Handler {
     /** Paths below the inbox, kept once the contract is changed. */
     private record Plan(List<String> files) {}
 
-    /** Takes its parts. */
     public JoinDataset(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
         this.contracts = contracts;
         this.hdfs = hdfs;

@@ -30,7 +30,6 @@ public final class ProposeForFile implements Handler {
     private final CommandLog commands;
     private final Clock clock;
 
-    /** Takes its parts. */
     public ProposeForFile(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
         this.drafting = new ProposeAgain(hdfs, inbox, clock);
         this.proposals = new ProposedContracts(hdfs);

@@ -25,7 +25,6 @@ public final class RevertContract implements Handler {
     private final ProposeAgain drafting;
     private final ProposedContracts proposals;
 
-    /** Takes its parts. */
     public RevertContract(JobContracts contracts, Hdfs hdfs, String inbox, Clock clock) {
         this.contracts = contracts;
         this.commits = Commits.of(hdfs);

@@ -61,7 +61,6 @@ public final class MergeSpellings implements Handler {
 
     private record Merge(String column, Set<String> spellings, String into) {}
 
-    /** Takes its parts. */
     public MergeSpellings(JobContracts contracts, Hdfs hdfs, ClaimEach each, Clock clock, Handler inOneFile) {
         this.contracts = contracts;
         this.hdfs = hdfs;

@@ -42,7 +42,6 @@ public final class AttributeFiles implements Handler {
     private final KnownFiles files;
     private final ClaimEach each;
 
-    /** Takes its parts. */
     public AttributeFiles(JobContracts contracts, Hdfs hdfs, ClaimEach each) {
         this.contracts = contracts;
         this.hdfs = hdfs;

@@ -25,7 +25,6 @@ public record Withdrawal(
         Optional<Instant> erased,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> versions,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> accepted) {
-    /** Copies the lists. */
     public Withdrawal {
         versions = List.copyOf(versions);
         accepted = List.copyOf(accepted);

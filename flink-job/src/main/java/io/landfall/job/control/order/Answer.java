@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * @param events of files that it closed
  */
 public record Answer(Outcome outcome, Message message, List<Claim> claims, List<StageEvent> events) {
-    /** Copies the lists. */
     public Answer {
         claims = List.copyOf(claims);
         events = List.copyOf(events);

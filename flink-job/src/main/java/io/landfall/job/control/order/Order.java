@@ -23,7 +23,6 @@ import java.util.Optional;
 public record Order(String id, String verb, Map<String, String> arguments, String requestedBy) {
     private static final int LONGEST_SHOWN = 500;
 
-    /** Copies the map. */
     public Order {
         arguments = Map.copyOf(arguments);
     }

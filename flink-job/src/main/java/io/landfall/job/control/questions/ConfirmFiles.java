@@ -40,7 +40,6 @@ public final class ConfirmFiles implements Handler {
     private final OrderedChanges changes;
     private final ClaimEach each;
 
-    /** Takes its parts. */
     public ConfirmFiles(JobContracts contracts, Hdfs hdfs, ClaimEach each, Clock clock) {
         this.contracts = contracts;
         this.hdfs = hdfs;

@@ -84,7 +84,6 @@ public final class FileHistory {
      * @param next the first generation that is neither
      */
     public record OfFile(List<LedgerEntry> closed, List<Integer> open, int next) {
-        /** Copies the lists. */
         public OfFile {
             closed = List.copyOf(closed);
             open = List.copyOf(open);

@@ -31,7 +31,6 @@ public record Committed(Change change, List<StageEvent> events, List<Claim> clai
             List.of(),
             List.of());
 
-    /** Copies the lists. */
     public Committed {
         events = List.copyOf(events);
         claims = List.copyOf(claims);

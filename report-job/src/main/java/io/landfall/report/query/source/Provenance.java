@@ -28,7 +28,6 @@ public record Provenance(
         Optional<Long> change) {
     private static final int SHORT = 12;
 
-    /** Copies the list. */
     public Provenance {
         files = List.copyOf(files);
     }

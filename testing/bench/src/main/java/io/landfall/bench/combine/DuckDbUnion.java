@@ -9,7 +9,6 @@ import java.sql.Statement;
 public final class DuckDbUnion {
     private DuckDbUnion() {}
 
-    /** Takes the folder, and the file to write. */
     public static void main(String[] arguments) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
                 Statement statement = connection.createStatement()) {

@@ -24,7 +24,6 @@ public record Outcome(
         List<String> bad,
         Map<String, Double> further) {
 
-    /** Copies the collections. */
     public Outcome {
         good = List.copyOf(good);
         bad = List.copyOf(bad);

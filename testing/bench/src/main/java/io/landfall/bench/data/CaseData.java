@@ -45,7 +45,6 @@ public record CaseData(Path folder, Contents contents) {
             long bytes,
             long rows,
             Map<String, Long> rejects) {
-        /** Copies the map. */
         public Contents {
             rejects = Map.copyOf(rejects);
         }

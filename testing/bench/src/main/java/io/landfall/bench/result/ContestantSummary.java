@@ -29,7 +29,6 @@ public record ContestantSummary(
     /** Landfall's name in results. */
     public static final String OURS = "landfall";
 
-    /** Copies the map. */
     public ContestantSummary {
         further = new TreeMap<>(further);
     }

@@ -20,7 +20,6 @@ import java.util.TreeMap;
 public record Machine(
         int cores, long memoryBytes, String system, String java, String commit, Map<String, String> libraries) {
 
-    /** Copies the map. */
     public Machine {
         libraries = new TreeMap<>(libraries);
     }

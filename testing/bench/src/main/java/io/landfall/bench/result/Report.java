@@ -26,7 +26,6 @@ public final class Report {
      * @param runs every run, in their order
      */
     public record Measured(double scale, long seed, List<RunResult> runs) {
-        /** Copies the list. */
         public Measured {
             runs = List.copyOf(runs);
         }

@@ -31,7 +31,6 @@ public record RunResult(
         String digest,
         Map<String, Double> further) {
 
-    /** Copies the map. */
     public RunResult {
         further = new TreeMap<>(further);
     }

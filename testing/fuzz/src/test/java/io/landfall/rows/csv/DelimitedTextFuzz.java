@@ -26,7 +26,6 @@ import java.util.Optional;
 public final class DelimitedTextFuzz {
     private DelimitedTextFuzz() {}
 
-    /** Takes one input. */
     public static void take(byte[] bytes) throws IOException {
         Input input = new Input(bytes);
         CsvDialect dialect = dialect(input);

@@ -9,7 +9,6 @@ import java.util.Locale;
 public final class ChecksumFileFuzz {
     private ChecksumFileFuzz() {}
 
-    /** Takes one input. */
     public static void take(byte[] bytes) {
         Input input = new Input(bytes);
         Kind kind = input.oneOf(Kind.SHA256, Kind.MD5);

@@ -27,7 +27,6 @@ public final class ParameterFileFuzz {
         return new Parameter(key, false, minimum, minimum.map(BigDecimal.TEN::add), pattern, allowed);
     }
 
-    /** Takes one input. */
     public static void take(byte[] bytes) {
         try {
             Map<String, String> values = ParameterFile.read(COMPANION, "run.yaml", bytes, "UTF-8");

@@ -21,7 +21,6 @@ public final class NumberParserFuzz {
 
     private NumberParserFuzz() {}
 
-    /** Takes one input. */
     public static void take(byte[] bytes) {
         Input input = new Input(bytes);
         char separator = input.oneOf('.', ',');

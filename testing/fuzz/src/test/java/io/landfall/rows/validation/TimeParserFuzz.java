@@ -27,7 +27,6 @@ public final class TimeParserFuzz {
 
     private TimeParserFuzz() {}
 
-    /** Takes one input. */
     public static void take(byte[] bytes) {
         Input input = new Input(bytes);
         if (input.flag()) {

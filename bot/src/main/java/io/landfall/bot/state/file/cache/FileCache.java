@@ -63,7 +63,6 @@ public final class FileCache implements EventReaction {
         void changed(Transaction transaction, Optional<FileState> before, FileState now);
     }
 
-    /** Takes its parts. */
     public FileCache(Database database, Histories histories, LedgerFiles hdfs, Listener listener, Clock clock) {
         this.database = database;
         this.histories = histories;

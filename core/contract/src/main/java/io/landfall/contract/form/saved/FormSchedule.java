@@ -28,7 +28,6 @@ public record FormSchedule(ReportPeriod period, String cron, ZoneId zone, Recipi
      * @param addresses of e-mail
      */
     public record Recipients(boolean subscribers, List<Long> people, List<String> addresses) {
-        /** Copies the lists. */
         public Recipients {
             people = List.copyOf(people);
             addresses = List.copyOf(addresses);

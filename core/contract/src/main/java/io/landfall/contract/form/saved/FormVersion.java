@@ -35,7 +35,6 @@ public record FormVersion(
         String requestedBy,
         Instant at,
         Optional<List<String>> sees) {
-    /** Copies the list. */
     public FormVersion {
         files = List.copyOf(files);
     }

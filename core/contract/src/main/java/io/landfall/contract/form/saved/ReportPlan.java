@@ -51,7 +51,6 @@ public record ReportPlan(
 
     private static final int MAX_TITLE_LENGTH = 150;
 
-    /** Copies the lists. */
     public ReportPlan {
         title = UntrustedText.line(title, MAX_TITLE_LENGTH).strip();
         groups = List.copyOf(groups);
@@ -98,7 +97,6 @@ public record ReportPlan(
         public static final int MAX_VALUES = 10;
         public static final int MAX_LENGTH = 200;
 
-        /** Copies the list. */
         public Filter {
             values = List.copyOf(values);
         }

@@ -11,7 +11,6 @@ import java.util.Map;
 public record AuthorRights(Map<String, List<String>> datasets) {
     public static final String PATH = "forms/authors.json";
 
-    /** Copies the map. */
     public AuthorRights {
         datasets = Map.copyOf(datasets);
     }

@@ -21,7 +21,6 @@ public record ColumnChoices(List<Header> headers) {
     /** The answer that has no matches, and asks for a question about each column. */
     public static final String EACH_ALONE = "each";
 
-    /** Copies the list. */
     public ColumnChoices {
         headers = List.copyOf(headers);
     }

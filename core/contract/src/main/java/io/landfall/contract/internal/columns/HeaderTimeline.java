@@ -17,7 +17,6 @@ import java.util.List;
  */
 public record HeaderTimeline(
         List<Period> periods, List<Spelling> spellings, String question, String choice, String basis) {
-    /** Copies the lists. */
     public HeaderTimeline {
         periods = List.copyOf(periods);
         spellings = List.copyOf(spellings);

@@ -19,7 +19,6 @@ public record ValueSearch(long searched, List<Hit> hits, List<String> unsearched
 
     public static final int MAX_LENGTH = 200;
 
-    /** Copies the lists. */
     public ValueSearch {
         hits = List.copyOf(hits);
         unsearched = List.copyOf(unsearched);
@@ -41,7 +40,6 @@ public record ValueSearch(long searched, List<Hit> hits, List<String> unsearched
      * @param detail the id of the closed period or the number of the held change that keeps it; otherwise empty
      */
     public record Hit(FileRef file, Instant arrived, List<Where> places, Fate fate, String detail) {
-        /** Copies the list. */
         public Hit {
             places = List.copyOf(places);
         }

@@ -25,7 +25,6 @@ public record Evaluation(
     public static final Evaluation NONE =
             new Evaluation(List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
 
-    /** Copies the collections. */
     public Evaluation {
         formulas = List.copyOf(formulas);
         phases = List.copyOf(phases);

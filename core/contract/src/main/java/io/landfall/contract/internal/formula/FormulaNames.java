@@ -14,7 +14,6 @@ public record FormulaNames(List<Named> columns) {
     private static final Pattern UNIT = Pattern.compile("\\s*(,[^,]{1,20}|\\([^()]{1,20}\\)|\\[[^\\[\\]]{1,20}])$");
     private static final Pattern SPACE = Pattern.compile("(?U)\\s+");
 
-    /** Copies the list. */
     public FormulaNames {
         columns = List.copyOf(columns);
     }

@@ -13,7 +13,6 @@ public record Phases(String column, BigDecimal seconds, List<Phase> list) {
     /** The custom property of the column. */
     public static final String PROPERTY = "landfall.phases";
 
-    /** Copies the list. */
     public Phases {
         list = List.copyOf(list);
     }

@@ -27,7 +27,6 @@ public record Change(
         List<Place> places,
         Effect effect,
         Optional<Closing> closing) {
-    /** Copies the lists. */
     public Change {
         units = List.copyOf(units);
         versions = List.copyOf(versions);

@@ -15,7 +15,6 @@ public record Closing(
         List<ClosedPeriod> closed, List<CalendarPeriod> reopened, List<HeldChange> held, List<Long> settled) {
     public static final Closing NONE = new Closing(List.of(), List.of(), List.of(), List.of());
 
-    /** Copies the lists. */
     public Closing {
         closed = List.copyOf(closed);
         reopened = List.copyOf(reopened);

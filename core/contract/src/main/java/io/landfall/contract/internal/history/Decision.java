@@ -23,7 +23,6 @@ public record Decision(
         Optional<Doubt> doubt,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Returned> returned,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int turn) {
-    /** Copies the list. */
     public Decision {
         links = List.copyOf(links);
     }

@@ -36,7 +36,6 @@ public record Doubt(
     /** Follows that hash if an answer alters a closed period. So the command itself shows which role it needs. */
     public static final String ACCEPTANCE = "c";
 
-    /** Copies the lists. */
     public Doubt {
         others = List.copyOf(others);
         options = List.copyOf(options);

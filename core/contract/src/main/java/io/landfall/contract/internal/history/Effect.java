@@ -19,7 +19,6 @@ public record Effect(List<Slice> slices, boolean inexact) {
 
     private static final int MAX_SHOWN_TOTALS = 3;
 
-    /** Copies the list. */
     public Effect {
         slices = List.copyOf(slices);
     }
@@ -45,7 +44,6 @@ public record Effect(List<Slice> slices, boolean inexact) {
             long changed,
             long removed,
             List<Difference> totals) {
-        /** Copies the list. */
         public Slice {
             totals = List.copyOf(totals);
         }

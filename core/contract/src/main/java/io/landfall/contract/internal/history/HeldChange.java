@@ -22,7 +22,6 @@ public record HeldChange(
         List<Version> before,
         List<Closing.Move> moves) {
 
-    /** Copies the lists. */
     public HeldChange {
         versions = List.copyOf(versions);
         before = List.copyOf(before);

@@ -31,7 +31,6 @@ public record LinePattern(
     public static final LinePattern ANY =
             new LinePattern("", "", "", "", List.of(), Optional.empty(), Optional.empty(), List.of());
 
-    /** Copies the lists. */
     public LinePattern {
         empty = List.copyOf(empty);
         traits = List.copyOf(traits);

@@ -43,7 +43,6 @@ public record Mark(
     /** The value of a group whose first name stands above the header, which each further group repeats. */
     public static final String ABOVE_HEADER = "above-header";
 
-    /** Copies the lists. */
     public Mark {
         names = List.copyOf(names);
         sums = List.copyOf(sums);

@@ -22,7 +22,6 @@ public record Forecast(
         long rejected,
         List<Survey.Remark> lacking,
         List<Survey.Remark> amber) {
-    /** Copies the collections. */
     public Forecast {
         rows = Map.copyOf(rows);
         figures = List.copyOf(figures);

@@ -34,7 +34,6 @@ public record Survey(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> leftOver) {
     private static final int MAX_NAMED = 5;
 
-    /** Copies the lists. */
     public Survey {
         paths = List.copyOf(paths);
         unfit = List.copyOf(unfit);

@@ -12,7 +12,6 @@ public record TargetGaps(List<Gap> gaps) {
     private static final String FOLDER = "control/gaps";
     private static final String SUFFIX = ".json";
 
-    /** Copies the list. */
     public TargetGaps {
         gaps = List.copyOf(gaps);
     }

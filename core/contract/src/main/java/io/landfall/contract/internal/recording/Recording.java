@@ -34,7 +34,6 @@ public record Recording(TimeBase time, Optional<String> phase, List<Column> chan
 
     private static final Pattern BY_RATE = Pattern.compile("\\(ROW\\(\\) - 1\\) / (\\d+(\\.\\d+)?)");
 
-    /** Copies the lists. */
     public Recording {
         channels = List.copyOf(channels);
         plots = List.copyOf(plots);

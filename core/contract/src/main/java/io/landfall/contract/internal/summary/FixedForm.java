@@ -37,7 +37,6 @@ public record FixedForm(
 
     private static final Pattern TOKEN = Pattern.compile("\\d+|[\\p{L}\\p{Sc}%<>]+");
 
-    /** Copies the lists. */
     public FixedForm {
         by = List.copyOf(by);
         lines = List.copyOf(lines);

@@ -28,7 +28,6 @@ public record Summaries(
     public static final Summaries NONE =
             new Summaries(List.of(), List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of());
 
-    /** Copies the collections. */
     public Summaries {
         first = List.copyOf(first);
         last = List.copyOf(last);

@@ -19,7 +19,6 @@ public record Measure(String column, Summary summary, Optional<String> weight, L
     /** Of the number 1 in each row. */
     public static final Measure ROWS = new Measure("", Summary.SUM, Optional.empty(), List.of());
 
-    /** Copies the list. */
     public Measure {
         per = List.copyOf(per);
     }

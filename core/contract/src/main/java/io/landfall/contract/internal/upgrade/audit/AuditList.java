@@ -11,7 +11,6 @@ import java.util.List;
  */
 public record AuditList(String dataset, List<Listed> files, int remaining) {
 
-    /** Copies the list. */
     public AuditList {
         files = List.copyOf(files);
     }

@@ -13,7 +13,6 @@ import java.util.List;
 public record AuditProgress(int remaining, List<String> passed, String current, int attempts) {
     public static final AuditProgress NONE = new AuditProgress(0, List.of(), "", 0);
 
-    /** Copies the list. */
     public AuditProgress {
         passed = List.copyOf(passed);
     }

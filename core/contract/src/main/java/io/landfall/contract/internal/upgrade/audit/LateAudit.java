@@ -33,7 +33,6 @@ public record LateAudit(Statement statement, List<Message> losses, Message probl
         UNAUDITED
     }
 
-    /** Copies the list. */
     public LateAudit {
         losses = List.copyOf(losses);
     }

@@ -26,7 +26,6 @@ import java.util.Optional;
 public record LateAudits(Map<String, LateAudit> byName, int remaining) {
     public static final LateAudits NONE = new LateAudits(Map.of(), 0);
 
-    /** Copies the map. */
     public LateAudits {
         byName = Map.copyOf(byName);
     }
