@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>landfall-collect</artifactId>
-  <description>Fetches rows from APIs, and hands them to the streaming job.</description>
+  <description>Fetches rows from APIs and Kafka topics, and hands them to the streaming job.</description>
 
   <dependencies>
     <dependency>

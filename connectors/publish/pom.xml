@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>landfall-publish</artifactId>
-  <description>Keeps tables in PostgreSQL equal to the rows that count, and brings a PostgreSQL for one machine.</description>
+  <description>Keeps PostgreSQL, Cassandra and files in the outbox equal to the rows that count, and brings a PostgreSQL for one machine.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>landfall-contract</artifactId>
-  <description>What the parts share: dataset contracts, stage events and commands, ledger entries, the settings reader.</description>
+  <description>Says what a dataset is, and defines what the processes exchange: events, commands, the ledger, the history and settings.</description>
 
   <dependencies>
     <dependency>

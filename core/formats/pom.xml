@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>landfall-formats</artifactId>
-  <description>Reads what files are made of: containers, charsets, and a package for each format of records.</description>
+  <description>Turns bytes into cells: archives, charsets, a package for each file format, and the spellings of numbers and dates.</description>
 
   <dependencies>
     <dependency>

@@ -11,6 +11,7 @@
 
   <artifactId>landfall-distribution</artifactId>
   <packaging>pom</packaging>
+  <description>Packs the release as an archive that runs without Maven. Built with -Pdist only.</description>
 
   <!-- Only so that these are built before. -->
   <dependencies>

@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-bot</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of the bot and of its worker.</description>
 
   <dependencies>
     <dependency>

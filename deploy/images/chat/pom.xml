@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-chat</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of the local chat.</description>
 
   <dependencies>
     <dependency>

@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-collect</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of the collector.</description>
 
   <dependencies>
     <dependency>

@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-deployer</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of the deployer and of the command line on a swarm.</description>
 
   <dependencies>
     <dependency>

@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-flink</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of Flink.</description>
 
   <dependencies>
     <dependency>

@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-hdfs</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of HDFS.</description>
 
   <dependencies>
     <dependency>

@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-kafka</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of Kafka.</description>
 
   <dependencies>
     <dependency>

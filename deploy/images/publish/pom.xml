@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-publish</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of the publisher.</description>
 
   <dependencies>
     <dependency>

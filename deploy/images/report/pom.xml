@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-report</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of Spark and of the report service.</description>
 
   <dependencies>
     <dependency>

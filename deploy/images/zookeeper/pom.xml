@@ -10,6 +10,7 @@
 
   <artifactId>landfall-image-zookeeper</artifactId>
   <packaging>pom</packaging>
+  <description>Lays out the jars of ZooKeeper.</description>
 
   <dependencies>
     <dependency>
