@@ -88,7 +88,7 @@ final class ColumnProfile {
 
     final TypedEvidence cells = new TypedEvidence();
     final PastYears years = new PastYears();
-    final WrittenOffsets.Days offsets = new WrittenOffsets.Days();
+    final OffsetDays offsets = new OffsetDays();
 
     /** The number of its field, from 1. */
     int position;

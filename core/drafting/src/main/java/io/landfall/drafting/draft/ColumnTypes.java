@@ -12,6 +12,8 @@ import io.landfall.format.value.ValuesInText;
 import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.row.CellKind;
+import java.util.Collection;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -240,5 +242,9 @@ final class ColumnTypes {
                         .collect(Collectors.joining(", "))
                 : column.isUnique() ? "all different" : "";
         return new Decision(DeclaredType.of("string"), remark, choices ? Values.CHOICES : uniqueness(column));
+    }
+
+    static List<ColumnProfile> ofKind(Collection<ColumnProfile> profiles, CellKind kind) {
+        return profiles.stream().filter(column -> kind(column) == kind).toList();
     }
 }

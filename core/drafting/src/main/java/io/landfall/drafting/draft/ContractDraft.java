@@ -1,6 +1,5 @@
 package io.landfall.drafting.draft;
 
-import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.edit.Attribute;
@@ -163,16 +162,12 @@ public record ContractDraft(
         ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
         change.accept(editor);
         String changed = new String(editor.document(), StandardCharsets.UTF_8);
-        return new ContractDraft(changed, read(changed), trials, waiting, headers, Map.of(), findRules);
-    }
-
-    static DatasetContract read(String yaml) {
-        return ContractReader.read("the draft", yaml.getBytes(StandardCharsets.UTF_8));
+        return new ContractDraft(changed, DraftYaml.read(changed), trials, waiting, headers, Map.of(), findRules);
     }
 
     /** A draft with this document, which people may have edited. */
     public static ContractDraft tried(String yaml, List<SourceFile> files) throws IOException {
-        DatasetContract contract = read(yaml);
+        DatasetContract contract = DraftYaml.read(yaml);
         List<ContractTrial> trials = new ArrayList<>();
         Map<String, Message> waiting = new LinkedHashMap<>();
         Decisions.Asker assume = question -> {

@@ -14,7 +14,6 @@ import io.landfall.reading.row.HeaderKey;
 import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -97,21 +96,15 @@ final class DraftColumns {
                 .findFirst();
     }
 
-    static List<ColumnProfile> ofKind(Collection<ColumnProfile> profiles, CellKind kind) {
-        return profiles.stream()
-                .filter(column -> ColumnTypes.kind(column) == kind)
-                .toList();
-    }
-
     /** Whether there are numbers, of which none shows the decimal separator. */
     boolean lacksDecimalSign() {
-        List<ColumnProfile> numbers = ofKind(columns.values(), CellKind.NUMBER);
+        List<ColumnProfile> numbers = ColumnTypes.ofKind(columns.values(), CellKind.NUMBER);
         return !numbers.isEmpty() && numbers.stream().allMatch(column -> column.decimal.isEmpty());
     }
 
     /** A dialect with the notation of most columns of numbers. */
     CsvDialect withNotation(CsvDialect dialect) {
-        List<ColumnProfile> numbers = ofKind(columns.values(), CellKind.NUMBER);
+        List<ColumnProfile> numbers = ColumnTypes.ofKind(columns.values(), CellKind.NUMBER);
         List<String> signs = numbers.stream().map(column -> column.decimal).toList();
         boolean hasComma = Collections.frequency(signs, ",") > Collections.frequency(signs, ".");
         String other = hasComma ? "." : ",";
@@ -255,11 +248,8 @@ final class DraftColumns {
         return leftOut;
     }
 
-    /** The {@link DraftHeaders#heads}, dated by their rows where their paths have no date. */
-    List<HeaderHistory.File> heads(List<SeenFile> files) {
-        Map<String, LocalDate> dates = new HashMap<>();
-        files.forEach(
-                file -> file.date().ifPresent(date -> dates.put(file.sample().name(), date)));
+    /** The {@link DraftHeaders#heads}, with the dates of their files, by name. */
+    List<HeaderHistory.File> heads(Map<String, LocalDate> dates) {
         return heads.stream()
                 .map(head ->
                         new HeaderHistory.File(head.name(), Optional.ofNullable(dates.get(head.name())), head.fields()))

@@ -62,7 +62,7 @@ final class DraftDates {
         ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
         return editor.property(editor.root(), SeriesRules.PROPERTY) instanceof ObjectNode series
                         && series.path("date").asText().matches("file|folder")
-                ? TableDraft.edited(
+                ? DraftYaml.edited(
                         yaml,
                         List.of(Edit.of(
                                 "",

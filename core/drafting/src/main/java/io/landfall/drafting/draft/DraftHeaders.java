@@ -204,7 +204,7 @@ final class DraftHeaders {
     }
 
     static List<Field> withSums(FileSample.Table table, Stated stated) {
-        List<ColumnProfile> sums = likelySums(DraftColumns.ofKind(table.columns(), CellKind.NUMBER), stated);
+        List<ColumnProfile> sums = likelySums(ColumnTypes.ofKind(table.columns(), CellKind.NUMBER), stated);
         return table.columns().stream()
                 .map(column -> field(table, column).summed(sums.contains(column)))
                 .toList();
@@ -249,7 +249,7 @@ final class DraftHeaders {
                                 (Integer table) -> heads.get(table).date().orElse(LocalDate.MIN))
                         .thenComparing(table -> heads.get(table).name())
                         .reversed())
-                .flatMap(table -> DraftColumns.ofKind(tables.get(table).columns(), CellKind.NUMBER).stream())
+                .flatMap(table -> ColumnTypes.ofKind(tables.get(table).columns(), CellKind.NUMBER).stream())
                 .forEach(column -> byHeader.putIfAbsent(column.header, column));
         Map<String, List<ColumnProfile>> byName = byHeader.values().stream()
                 .sorted(Comparator.comparingInt(

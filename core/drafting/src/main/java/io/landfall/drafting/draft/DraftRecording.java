@@ -126,7 +126,7 @@ record DraftRecording(
                         .toList()
                 : ClockParts.edits(plain, clock, roles.getOrDefault("date", ""));
         return edits.isEmpty() || SqlCheck.hasEngine()
-                ? TableDraft.edited(yaml, edits)
+                ? DraftYaml.edited(yaml, edits)
                 : yaml + ContractDraft.LACKS_TIME;
     }
 }

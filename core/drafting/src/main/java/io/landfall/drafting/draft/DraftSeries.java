@@ -124,7 +124,7 @@ final class DraftSeries {
         if (date.isEmpty() || files.size() == 1) {
             return against;
         }
-        DatasetContract added = ContractDraft.read(declared(candidate(Kind.ADDITIONS, false, senders)));
+        DatasetContract added = DraftYaml.read(declared(candidate(Kind.ADDITIONS, false, senders)));
         if (DraftTotals.hasOnlyYearsToDate(added)) {
             return against; // the last snapshot would lack the years before it
         }

@@ -61,8 +61,8 @@ final class DraftSpellings {
     }
 
     private List<Open> fields(FileSample file, FileSample.Table table) {
-        List<ColumnProfile> numbers = DraftColumns.ofKind(table.columns(), CellKind.NUMBER);
-        List<ColumnProfile> times = DraftColumns.ofKind(table.columns(), CellKind.TIME);
+        List<ColumnProfile> numbers = ColumnTypes.ofKind(table.columns(), CellKind.NUMBER);
+        List<ColumnProfile> times = ColumnTypes.ofKind(table.columns(), CellKind.TIME);
         return Stream.concat(
                         numbers.stream().map(column -> sign(table, column, numbers)),
                         times.stream().map(column -> order(file, table, column, times)))

@@ -54,7 +54,7 @@ final class ElapsedTimes {
             ElapsedTimes times = column.elapsed;
             if (times.fits && times.first >= 0) {
                 boolean isAlone =
-                        DraftColumns.ofKind(columns, CellKind.TIME).stream().allMatch(column::equals);
+                        ColumnTypes.ofKind(columns, CellKind.TIME).stream().allMatch(column::equals);
                 times.isConfirmed = times.areMinutes(column, isAlone, decisions);
             }
         }

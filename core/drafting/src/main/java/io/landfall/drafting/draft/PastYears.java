@@ -7,10 +7,13 @@ import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.format.value.WrittenDate;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.BitSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The years of two digits in a column. Under a header such as "Date of birth", none of them is in the future. */
@@ -34,8 +37,12 @@ final class PastYears {
     }
 
     /** A draft with {@code landfall.firstYear} for such columns of its first file. */
-    static String declared(String yaml, List<ColumnDraft> drafts, DraftColumns columns, FileSample first) {
-        int now = first.file().arrivedAt().atOffset(ZoneOffset.UTC).getYear();
+    static String declared(
+            String yaml,
+            List<ColumnDraft> drafts,
+            Function<String, Optional<ColumnProfile>> inFirstFile,
+            Instant arrivedAt) {
+        int now = arrivedAt.atOffset(ZoneOffset.UTC).getYear();
         List<ColumnDraft> past = drafts.stream()
                 .filter(draft -> SHORT_YEAR.matcher(draft.type().format()).find()
                         && Vocabulary.occursIn(Meaning.PAST, draft.header()))
@@ -45,7 +52,8 @@ final class PastYears {
         }
         ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
         for (ColumnDraft draft : past) {
-            columns.in(first.tables().get(0), draft.name())
+            inFirstFile
+                    .apply(draft.name())
                     .ifPresent(column -> editor.setProperty(
                             editor.column(draft.name()), "landfall.firstYear", column.years.first(column.order, now)));
         }

@@ -56,7 +56,7 @@ record SeriesCandidate(
         if (kind == Kind.SNAPSHOTS) {
             edits.add(Edit.of("", Attribute.SUMS, "")); // stocks and balances add up within a date
         }
-        return TableDraft.edited(yaml, edits);
+        return DraftYaml.edited(yaml, edits);
     }
 
     private static String word(Enum<?> value) {

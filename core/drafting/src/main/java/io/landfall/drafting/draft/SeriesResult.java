@@ -58,7 +58,7 @@ final class SeriesResult {
         this.candidate = candidate;
         this.yaml = yaml;
         this.files = files;
-        this.rules = new Rules(ContractDraft.read(yaml));
+        this.rules = new Rules(DraftYaml.read(yaml));
         Map<String, SeenFile> byId = new LinkedHashMap<>();
         this.rows = new SampledRows(rules, byId);
         for (SeenFile file : files) {

@@ -90,7 +90,7 @@ final class SummedColumns {
         if (stated.sums().isEmpty() && balances.isEmpty()) {
             return yaml;
         }
-        DatasetContract contract = ContractDraft.read(yaml);
+        DatasetContract contract = DraftYaml.read(yaml);
         List<String> guessed = contract.overview().sums();
         List<String> sums = stated(contract)
                 .orElseGet(() -> contract.overview().summaries().form().isPresent()
@@ -112,12 +112,12 @@ final class SummedColumns {
     }
 
     private static String withSums(String yaml, List<String> sums) {
-        return TableDraft.edited(yaml, List.of(Edit.of("", Attribute.SUMS, sums)));
+        return DraftYaml.edited(yaml, List.of(Edit.of("", Attribute.SUMS, sums)));
     }
 
     /** Gives a table the totals that fit its series. */
     String chosen(String yaml) {
-        DatasetContract contract = ContractDraft.read(yaml);
+        DatasetContract contract = DraftYaml.read(yaml);
         TotalRules rules = TotalRules.of(contract);
         Optional<List<String>> given = stated(contract);
         List<ColumnDraft> running = hasOneDateInEachFile(rules)
@@ -170,7 +170,7 @@ final class SummedColumns {
 
     /** With equal scores, money comes before quantities, and then the words decide as in any contract. Without such words, the largest sum does. */
     private String withLeader(String yaml, TotalRules rules) {
-        List<String> byWords = ContractDraft.read(yaml).overview().sums();
+        List<String> byWords = DraftYaml.read(yaml).overview().sums();
         Comparator<ColumnDraft> order = Comparator.comparingInt(
                         (ColumnDraft column) -> -TotalSign.score(signs(column, rules, byWords)))
                 .thenComparing(column ->

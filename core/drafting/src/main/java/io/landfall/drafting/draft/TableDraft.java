@@ -2,9 +2,6 @@ package io.landfall.drafting.draft;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
-import io.landfall.contract.edit.ContractEditor;
-import io.landfall.contract.edit.Edit;
-import io.landfall.contract.edit.Edits;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -14,10 +11,11 @@ import io.landfall.reading.layout.TitleUnit;
 import io.landfall.reading.layout.UnreadValues;
 import io.landfall.reading.question.DraftQuestions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,34 +68,37 @@ final class TableDraft {
                         .orElse(List.of()),
                 recording);
         SummedColumns sums = new SummedColumns(drafts, columns, files, questions.stated());
-        DatasetContract plain = ContractDraft.read(
+        DatasetContract plain = DraftYaml.read(
                 sums.corrected(writer.write(dataset, title, drafts, columns.leftOut(), Optional.empty())));
         List<SeenFile> seen =
                 files.stream().map(file -> new SeenFile(file, columns, plain)).toList();
         String yaml = PastYears.declared(
-                edited(
+                DraftYaml.edited(
                         sums.corrected(writer.write(
                                 dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0)))),
                         WrittenOffsets.edits(files, drafts, columns)),
                 drafts,
-                columns,
-                files.get(0));
+                name -> columns.in(files.get(0).tables().get(0), name),
+                files.get(0).file().arrivedAt());
         Optional<String> special = recording.isPresent()
                 ? recording.map(run -> run.withTime(yaml, plain))
                 : DraftForm.of(yaml, plain, seen, columns);
         special.ifPresent(any -> refuseStated(plain, questions.stated()));
         String whole = special.isPresent()
                 ? sums.corrected(special.get())
-                : edited(
+                : DraftYaml.edited(
                         new DraftSeries(yaml, plain, seen, questions, sums::chosen).document(),
                         new DraftSigns(drafts, columns, files).edits());
         String dated = DraftDates.withOrder(whole, files.get(0));
+        Map<String, LocalDate> dates = new HashMap<>();
+        seen.forEach(
+                file -> file.date().ifPresent(date -> dates.put(file.sample().name(), date)));
         return new ContractDraft(
                 dated,
-                ContractDraft.read(dated),
+                DraftYaml.read(dated),
                 List.of(),
                 List.of(),
-                columns.heads(seen),
+                columns.heads(dates),
                 Map.of(),
                 edited -> special.isPresent() ? List.of() : DraftRules.of(edited, seen, columns));
     }
@@ -154,14 +155,5 @@ final class TableDraft {
                         .isPresent()) {
             throw new InvalidEditException(Message.of("draft.series.fixed"));
         }
-    }
-
-    static String edited(String yaml, List<Edit> edits) {
-        if (edits.isEmpty()) {
-            return yaml;
-        }
-        ContractEditor editor = new ContractEditor(yaml.getBytes(StandardCharsets.UTF_8));
-        Edits.apply(edits, editor);
-        return new String(editor.document(), StandardCharsets.UTF_8);
     }
 }

@@ -11,7 +11,6 @@ import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.value.TimeTypes;
-import io.landfall.format.value.WrittenDate;
 import io.landfall.format.value.WrittenTime;
 import io.landfall.reading.row.HeaderKey;
 import java.io.IOException;
@@ -19,19 +18,14 @@ import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The offsets that files write in a column of timestamps, and the zone in which its rows stay in their written months. */
@@ -55,31 +49,6 @@ public final class WrittenOffsets {
 
     private final List<OffsetDateTime> times = new ArrayList<>();
     private final Set<Optional<ZoneId>> ofHeaders = new HashSet<>();
-
-    /** The first and the last time of each day and offset in one field. The order of day and month is decided later. */
-    static final class Days {
-        private static final int MAX_DAYS = 10_000;
-
-        private final Map<Map.Entry<WrittenDate, ZoneOffset>, LongSummaryStatistics> clocks = new HashMap<>();
-
-        void add(WrittenTime time) {
-            if (time.offset().isPresent() && time.date().isPresent() && clocks.size() < MAX_DAYS) {
-                clocks.computeIfAbsent(
-                                Map.entry(time.date().get(), time.offset().get()), day -> new LongSummaryStatistics())
-                        .accept(time.micros());
-            }
-        }
-
-        private List<OffsetDateTime> times(DateOrder order) {
-            List<OffsetDateTime> times = new ArrayList<>();
-            clocks.forEach((key, clock) -> key.getKey()
-                    .day(key.getKey().fixed().orElse(order))
-                    .map(day -> day.atStartOfDay().atOffset(key.getValue()))
-                    .ifPresent(start -> LongStream.of(clock.getMin(), clock.getMax())
-                            .forEach(micros -> times.add(start.plus(micros, ChronoUnit.MICROS)))));
-            return times;
-        }
-    }
 
     WrittenOffsets() {}
 

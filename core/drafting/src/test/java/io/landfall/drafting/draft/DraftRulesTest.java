@@ -97,8 +97,8 @@ class DraftRulesTest {
         ContractDraft draft = draft(SALES);
         String declared = draft.yamlWithRemarks().replaceAll("(?m)^  # (?=[- ])", "  ");
 
-        assertThat(ContractDraft.read(draft.yamlWithRemarks()).sql()).isEmpty();
-        assertThat(ContractDraft.read(declared).sql().orElseThrow().evaluation())
+        assertThat(DraftYaml.read(draft.yamlWithRemarks()).sql()).isEmpty();
+        assertThat(DraftYaml.read(declared).sql().orElseThrow().evaluation())
                 .isEqualTo(draft.withRules().contract().sql().orElseThrow().evaluation());
     }
 

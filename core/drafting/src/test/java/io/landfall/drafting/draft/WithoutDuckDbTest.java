@@ -34,7 +34,7 @@ class WithoutDuckDbTest {
             Class<?> steps = bare.loadClass(Steps.class.getName());
             Object drafted = steps.getMethod("draft").invoke(null);
 
-            assertThat(ContractDraft.read(drafted.toString()).sql()).isEmpty();
+            assertThat(DraftYaml.read(drafted.toString()).sql()).isEmpty();
             assertThat(drafted.toString()).contains("draft again with duckdb_jdbc.jar");
             assertThatThrownBy(() -> steps.getMethod("require", String.class).invoke(null, Steps.draft()))
                     .cause()
@@ -56,7 +56,7 @@ class WithoutDuckDbTest {
         }
 
         public static void require(String yaml) throws IOException {
-            SqlCheck.requireEngine(ContractDraft.read(yaml));
+            SqlCheck.requireEngine(DraftYaml.read(yaml));
         }
     }
 }
