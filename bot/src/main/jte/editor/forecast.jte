@@ -2,7 +2,7 @@
 @import io.landfall.contract.dataset.DatasetContract
 @import io.landfall.contract.internal.proposal.Forecast
 @import io.landfall.contract.internal.proposal.Survey
-@import io.landfall.drafting.draft.AmountHeaders
+@import io.landfall.drafting.value.AmountHeaders
 @import java.time.YearMonth
 @import java.util.Set
 @import java.util.TreeSet

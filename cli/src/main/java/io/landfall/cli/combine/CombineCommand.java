@@ -11,7 +11,7 @@ import io.landfall.contract.edit.ContractEditor;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
-import io.landfall.drafting.draft.Stated;
+import io.landfall.drafting.sample.Stated;
 import io.landfall.totals.table.RowWriter;
 import java.io.BufferedReader;
 import java.io.IOException;

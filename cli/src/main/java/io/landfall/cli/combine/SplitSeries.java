@@ -1,6 +1,6 @@
 package io.landfall.cli.combine;
 
-import io.landfall.drafting.draft.FileKind;
+import io.landfall.drafting.sample.FileKind;
 import io.landfall.reading.date.FileDates;
 import java.util.HashMap;
 import java.util.HashSet;

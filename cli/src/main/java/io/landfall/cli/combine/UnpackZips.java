@@ -3,7 +3,7 @@ package io.landfall.cli.combine;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.disk.Windows;
 import io.landfall.contract.text.Glob;
-import io.landfall.drafting.draft.FileKind;
+import io.landfall.drafting.sample.FileKind;
 import io.landfall.drafting.trial.LocalFile;
 import io.landfall.format.container.Container;
 import io.landfall.format.source.ContentLimits;

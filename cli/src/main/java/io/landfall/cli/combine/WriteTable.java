@@ -5,7 +5,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
-import io.landfall.drafting.draft.AmountHeaders;
+import io.landfall.drafting.value.AmountHeaders;
 import io.landfall.history.comparison.Figure;
 import io.landfall.history.comparison.MonthTotals;
 import io.landfall.job.direct.DirectJob;

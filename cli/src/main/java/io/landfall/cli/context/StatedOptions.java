@@ -3,7 +3,7 @@ package io.landfall.cli.context;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
-import io.landfall.drafting.draft.Stated;
+import io.landfall.drafting.sample.Stated;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

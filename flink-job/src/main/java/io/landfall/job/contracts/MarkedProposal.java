@@ -5,7 +5,7 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
-import io.landfall.drafting.draft.FileKind;
+import io.landfall.drafting.sample.FileKind;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.landing.copy.MoveIntoFolder;

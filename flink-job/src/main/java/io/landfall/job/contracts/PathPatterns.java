@@ -1,7 +1,7 @@
 package io.landfall.job.contracts;
 
 import io.landfall.contract.text.Glob;
-import io.landfall.drafting.draft.FileKind;
+import io.landfall.drafting.sample.FileKind;
 import io.landfall.reading.date.FileDates;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,10 +2,10 @@ package io.landfall.job.contracts;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.text.Sha256;
-import io.landfall.drafting.draft.CleanNames;
-import io.landfall.drafting.draft.FileKind;
+import io.landfall.drafting.sample.FileKind;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.drafting.trial.LocalFile;
+import io.landfall.drafting.value.CleanNames;
 import io.landfall.job.arrival.FolderRules;
 import io.landfall.job.landing.copy.MoveIntoFolder;
 import io.landfall.rows.hdfs.FileNameCodec;

@@ -9,7 +9,7 @@ import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.formula.TwoReadings;
 import io.landfall.contract.internal.recording.Recording;
-import io.landfall.drafting.draft.CleanNames;
+import io.landfall.drafting.value.CleanNames;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -14,7 +14,7 @@ import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
-import io.landfall.drafting.draft.AmountHeaders;
+import io.landfall.drafting.value.AmountHeaders;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,8 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.dataset.SummedHeaders;
 import io.landfall.contract.internal.formula.FormulaText;
+import io.landfall.drafting.column.DraftColumns;
+import io.landfall.drafting.series.SeenFile;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

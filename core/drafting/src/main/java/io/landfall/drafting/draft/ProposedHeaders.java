@@ -81,7 +81,7 @@ public final class ProposedHeaders {
     }
 
     /**
-     * The {@link Questions#matches} for all open headers: as chosen, or else as shown. They name no columns, since those of the next
+     * The {@code Questions.matches} for all open headers: as chosen, or else as shown. They name no columns, since those of the next
      * draft may have other names.
      *
      * @throws InvalidEditException if a header or column is not among the open ones, or a file would have a column twice

@@ -1,6 +1,7 @@
 package io.landfall.drafting.draft;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.drafting.series.SeenFile;
 import io.landfall.drafting.trial.ContractTrial;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.rows.batch.TypedBatch;

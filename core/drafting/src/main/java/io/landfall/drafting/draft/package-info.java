@@ -1,4 +1,4 @@
-/** Contracts that are proposed from files. */
+/** Proposes contracts from files. {@code TableDraft} runs the steps: value, sample, column, series and total. */
 @NullMarked
 package io.landfall.drafting.draft;
 

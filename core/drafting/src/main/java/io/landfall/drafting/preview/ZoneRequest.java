@@ -15,7 +15,7 @@ import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.drafting.draft.WrittenOffsets;
+import io.landfall.drafting.column.WrittenOffsets;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.drafting.worker.WorkerRequest;
 import io.landfall.format.value.TimeTypes;

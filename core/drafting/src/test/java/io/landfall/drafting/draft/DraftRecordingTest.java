@@ -11,6 +11,8 @@ import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.recording.TimeBase.Unit;
 import io.landfall.contract.reading.Question;
+import io.landfall.drafting.sample.FileSample;
+import io.landfall.drafting.sample.SampleSize;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.reading.landed.Inspection;

@@ -8,6 +8,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.edit.Edits;
 import io.landfall.contract.reading.Question;
+import io.landfall.drafting.column.DraftYaml;
 import io.landfall.rows.validation.RuleScreen;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -2,6 +2,7 @@ package io.landfall.drafting.draft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.drafting.sample.FileKind;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -7,6 +7,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.text.Glob;
+import io.landfall.drafting.sample.ChosenAnswers;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.reading.layout.Reading;
 import java.io.IOException;

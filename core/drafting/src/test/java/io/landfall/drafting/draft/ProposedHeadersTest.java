@@ -11,6 +11,7 @@ import io.landfall.contract.internal.columns.HeaderTimeline.Period;
 import io.landfall.contract.internal.columns.HeaderTimeline.Spelling;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract.Question;
+import io.landfall.drafting.sample.ChosenAnswers;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.reading.layout.Reading;
 import io.landfall.reading.question.DraftQuestions;

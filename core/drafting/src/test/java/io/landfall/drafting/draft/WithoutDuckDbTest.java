@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.CsvDialect;
+import io.landfall.drafting.column.DraftYaml;
+import io.landfall.drafting.sample.FileSample;
+import io.landfall.drafting.sample.SampleSize;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.BytesOriginal;
 import io.landfall.rows.sql.SqlCheck;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.drafting.draft.ChosenAnswers;
 import io.landfall.drafting.draft.ContractDraft;
+import io.landfall.drafting.sample.ChosenAnswers;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.drafting.draft.CleanNames;
+import io.landfall.drafting.value.CleanNames;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Order;
 import io.landfall.rows.hdfs.Hdfs;

@@ -23,7 +23,7 @@ import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ProposedContract;
-import io.landfall.drafting.draft.AmountHeaders;
+import io.landfall.drafting.value.AmountHeaders;
 import io.landfall.history.comparison.Figure;
 import io.landfall.history.comparison.MonthTotals;
 import io.landfall.job.arrival.FolderAtRest;

@@ -8,7 +8,7 @@ import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ProposedContract;
-import io.landfall.drafting.draft.FileKind;
+import io.landfall.drafting.sample.FileKind;
 import io.landfall.job.arrival.FolderRules;
 import io.landfall.job.config.JobContracts;
 import io.landfall.job.control.order.Answer;

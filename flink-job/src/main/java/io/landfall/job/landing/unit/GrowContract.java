@@ -22,7 +22,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractStore;
-import io.landfall.drafting.draft.CleanNames;
+import io.landfall.drafting.value.CleanNames;
 import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.form.FormLines;
 import io.landfall.reading.header.HeaderHistory;
