@@ -23,7 +23,7 @@ import io.landfall.bot.worker.Backoff;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
-import io.landfall.contract.internal.upgrade.UpgradeNotes;
+import io.landfall.contract.internal.upgrade.notes.UpgradeNotes;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Settings;
 import io.landfall.drafting.worker.WorkerPool;

@@ -7,6 +7,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
@@ -30,7 +31,7 @@ final class TestHistory {
     TestHistory(NameNodeStub hdfs, String dataset) {
         this.hdfs = hdfs;
         this.dataset = dataset;
-        hdfs.write(HistoryLayout.IN_FORCE, "");
+        hdfs.write(Upgrade.marker(), "");
         for (long number = 1; hdfs.read(HistoryLayout.change(dataset, number)).isPresent(); number++) {
             state.apply(
                     Json.read(hdfs.read(HistoryLayout.change(dataset, number)).orElseThrow(), Change.class));

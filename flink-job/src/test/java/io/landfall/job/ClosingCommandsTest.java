@@ -13,6 +13,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Snapshots;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Unusual;
@@ -48,7 +49,7 @@ class ClosingCommandsTest {
         Files.writeString(datasets.resolve("first.odcs.yaml"), OfficeDataset.contract("first", ""));
         job = RunningJob.direct(folder, datasets, Duration.ofMillis(100), 1 << 20);
         hdfs = job.store();
-        job.runUntil("the history", () -> History.isInForce(hdfs));
+        job.runUntil("the history", () -> Upgrade.isFinished(hdfs));
     }
 
     @AfterAll

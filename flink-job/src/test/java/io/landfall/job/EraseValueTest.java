@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.internal.deletion.ValueSearch;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision;
-import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.message.Message;
@@ -54,7 +54,7 @@ class EraseValueTest {
         Files.writeString(datasets.resolve("small.odcs.yaml"), OfficeDataset.contract("small", ""));
         job = RunningJob.start(test, folder, datasets, Duration.ofMillis(100), 1 << 20);
         hdfs = job.store();
-        job.runUntil("the history", () -> History.isInForce(hdfs));
+        job.runUntil("the history", () -> Upgrade.isFinished(hdfs));
     }
 
     @AfterEach

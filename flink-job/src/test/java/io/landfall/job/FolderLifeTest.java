@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.FileStatus;
-import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Status;
 import io.landfall.contract.ledger.Unusual;
@@ -330,7 +330,7 @@ class FolderLifeTest {
     void beforeAllPartsAreUpgradedAReplacementIsOneWriteToTheLedger() throws Exception {
         SalesFolder sales = sales(false);
         sales.send("a.csv", MARCH);
-        sales.hdfs.delete(HistoryLayout.IN_FORCE);
+        sales.hdfs.delete(Upgrade.marker());
         try {
             String question =
                     sales.send("b.csv", EDITED).question().orElseThrow().id();
@@ -341,7 +341,7 @@ class FolderLifeTest {
             sales.command("replace", "a.csv", Map.of("other", "b.csv"));
             sales.hasSettledAt(40, "a.csv");
         } finally {
-            sales.hdfs.write(HistoryLayout.IN_FORCE, new byte[0]);
+            sales.hdfs.write(Upgrade.marker(), new byte[0]);
         }
         sales.hasSettledAt(40, "a.csv");
     }

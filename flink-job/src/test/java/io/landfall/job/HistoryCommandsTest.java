@@ -9,8 +9,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Change.Kind;
 import io.landfall.contract.internal.history.FileStatus;
-import io.landfall.contract.internal.history.History;
-import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -53,7 +52,7 @@ class HistoryCommandsTest {
         Files.writeString(datasets.resolve("first.odcs.yaml"), OfficeDataset.contract("first", ""));
         job = RunningJob.start(test, folder, datasets, Duration.ofMillis(100), 1 << 20);
         hdfs = job.store();
-        job.runUntil("the history", () -> History.isInForce(hdfs));
+        job.runUntil("the history", () -> Upgrade.isFinished(hdfs));
     }
 
     @AfterEach
@@ -136,7 +135,7 @@ class HistoryCommandsTest {
         sales.send("a.csv", "A,03-01,10", "B,03-02,20", "C,03-03,30");
         sales.send("b.csv", "A,03-01,10", "B,03-02,21");
         String question = sales.question("b.csv");
-        hdfs.delete(HistoryLayout.IN_FORCE);
+        hdfs.delete(Upgrade.marker());
         try {
             assertThat(List.of(
                             sales.ask("undo", "undo", "change", 1),
@@ -148,7 +147,7 @@ class HistoryCommandsTest {
             sales.done("swap", "replace", "fileId", "a.csv", "other", "b.csv");
             assertThat(sales.rows()).isEqualTo("A=10 B=20 C=30");
         } finally {
-            hdfs.write(HistoryLayout.IN_FORCE, new byte[0]);
+            hdfs.write(Upgrade.marker(), new byte[0]);
         }
         sales.done("replace", "answer", "question", question, "choice", "replace");
         assertThat(sales.rows()).isEqualTo("A=10 B=20 C=30");

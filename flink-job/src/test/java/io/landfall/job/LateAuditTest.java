@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
-import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.internal.upgrade.audit.AuditLayout;
 import io.landfall.contract.internal.upgrade.audit.AuditList;
 import io.landfall.contract.internal.upgrade.audit.LateAudit;
@@ -72,7 +72,7 @@ class LateAuditTest {
         Files.writeString(datasets.resolve("payments.odcs.yaml"), OfficeDataset.contract(NAME, ""));
         job = RunningJob.direct(folder, datasets, Duration.ofMillis(100), 1 << 20);
         hdfs = job.store();
-        job.runUntil("the history", () -> History.isInForce(hdfs));
+        job.runUntil("the history", () -> Upgrade.isFinished(hdfs));
         payments = new OfficeDataset(job, hdfs, NAME);
     }
 

@@ -9,7 +9,7 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.History;
-import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -181,7 +181,7 @@ class MigrationTest {
                                     entry.file().key() + " " + entry.rows().stored())
                             .toList());
         }
-        assertThat(hdfs.writeNew(HistoryLayout.IN_FORCE, new byte[0])).isTrue();
+        assertThat(hdfs.writeNew(Upgrade.marker(), new byte[0])).isTrue();
         CatchUp.all(hdfs);
         for (Map.Entry<String, List<String>> dataset : before.entrySet()) {
             DatasetState state = History.read(hdfs, dataset.getKey()).state();

@@ -2,8 +2,8 @@ package io.landfall.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.sheet.SheetView;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.reading.Statement.Kind;
@@ -36,7 +36,7 @@ class TakenBackLinesTest {
         Files.writeString(datasets.resolve("first.odcs.yaml"), OfficeDataset.contract("first", ""));
         job = RunningJob.direct(folder, datasets, Duration.ofMillis(100), 1 << 20);
         hdfs = job.store();
-        job.runUntil("the history", () -> History.isInForce(hdfs));
+        job.runUntil("the history", () -> Upgrade.isFinished(hdfs));
     }
 
     @AfterAll

@@ -1,7 +1,7 @@
 package io.landfall.report;
 
 import io.landfall.contract.internal.rest.RestMarks;
-import io.landfall.contract.internal.upgrade.UpgradeNotes;
+import io.landfall.contract.internal.upgrade.notes.UpgradeNotes;
 import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.contract.settings.InvalidSettingsException;
 import io.landfall.contract.settings.Setting;
@@ -119,7 +119,7 @@ public final class ReportService {
     private static void startUpgradeNotes(URI root) {
         UpgradeNotes.start(
                 "report",
-                path -> FileSystem.get(root, HADOOP).exists(new Path(root + "/" + path)),
+                () -> new HadoopFiles(FileSystem.get(root, HADOOP), new Path(root + "/")),
                 path -> FileSystem.get(root, HADOOP)
                         .create(new Path(root + "/" + path))
                         .close());

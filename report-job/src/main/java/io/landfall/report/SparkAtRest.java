@@ -2,7 +2,7 @@ package io.landfall.report;
 
 import io.landfall.contract.internal.rest.RestMarks;
 import io.landfall.contract.internal.runtime.Daemons;
-import io.landfall.contract.internal.upgrade.UpgradeNotes;
+import io.landfall.contract.internal.upgrade.notes.UpgradeNotes;
 import io.landfall.contract.schedule.SteadyTime;
 import io.landfall.report.form.ReportRefusedException;
 import io.landfall.report.ledger.Contracts;

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -71,7 +72,7 @@ final class TestHistory {
         this.folder = folder;
         this.dataset = dataset;
         this.warehouse = new TestWarehouse(folder.resolve("hdfs"));
-        write(HistoryLayout.IN_FORCE, new byte[0]);
+        write(Upgrade.marker(), new byte[0]);
         this.contract = apply(yaml);
     }
 

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -95,7 +96,7 @@ final class TestRuns {
                 change,
                 Json.bytes(
                         new Change(1, cause, sha256, List.of(), versions, List.of(), List.of(), places, Effect.NONE)));
-        Path inForce = warehouse.root().resolve(HistoryLayout.IN_FORCE);
+        Path inForce = warehouse.root().resolve(Upgrade.marker());
         Files.createDirectories(inForce.getParent());
         Files.write(inForce, new byte[0]);
     }

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -45,7 +46,7 @@ class HistoryCommandTest {
 
     @BeforeEach
     void aFileArrivesIsTouchedRenamedAndWithdrawn() throws IOException {
-        write(HistoryLayout.IN_FORCE, "");
+        write(Upgrade.marker(), "");
         write(
                 Layout.contractSet(1),
                 Json.text(new ContractSet(1, AT, "", List.of(), Map.of("sales", "one"), Optional.empty())));

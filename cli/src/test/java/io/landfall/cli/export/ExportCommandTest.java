@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -77,7 +78,7 @@ class ExportCommandTest {
         kept = root.resolve("backups/2026-04-03T03-00-00Z");
         out = root.resolve("out");
         write("backup.json", "{}");
-        write(HistoryLayout.IN_FORCE, "");
+        write(Upgrade.marker(), "");
         write(
                 Layout.contractSet(1),
                 Json.text(new ContractSet(1, AT, "", List.of(), Map.of("sales", "one"), Optional.empty())));
@@ -178,7 +179,7 @@ class ExportCommandTest {
 
     @Test
     void appliesTheKeyToABackupWithoutAHistoryAndReportsMissingOriginals() throws Exception {
-        Files.delete(kept.resolve(HistoryLayout.IN_FORCE));
+        Files.delete(kept.resolve(Upgrade.marker()));
         Files.delete(kept.resolve("raw/all.tar"));
 
         assertThat(run(0, "--from", root.resolve("backups").toString())).contains("rows 2,", "no longer kept");

@@ -13,7 +13,7 @@ import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.rest.RestMarks;
 import io.landfall.contract.internal.runtime.Daemons;
-import io.landfall.contract.internal.upgrade.UpgradeNotes;
+import io.landfall.contract.internal.upgrade.notes.UpgradeNotes;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.contract.schedule.SteadyTime;

@@ -2,7 +2,7 @@ package io.landfall.publish;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
-import io.landfall.contract.internal.upgrade.UpgradeNotes;
+import io.landfall.contract.internal.upgrade.notes.UpgradeNotes;
 import io.landfall.contract.liveness.Heartbeat;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.InvalidSettingsException;

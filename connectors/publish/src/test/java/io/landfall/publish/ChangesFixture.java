@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -93,7 +94,7 @@ public abstract class ChangesFixture extends PublishedRowsFixture {
                 places,
                 Effect.NONE);
         state.apply(change);
-        for (String path : List.of(HistoryLayout.IN_FORCE, HistoryLayout.change("wells-north", change.number()))) {
+        for (String path : List.of(Upgrade.marker(), HistoryLayout.change("wells-north", change.number()))) {
             Files.createDirectories(hdfs.resolve(path).getParent());
             Files.write(hdfs.resolve(path), Json.bytes(change));
         }

@@ -13,7 +13,7 @@ import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.JsonHttpClient;
 import io.landfall.contract.hdfs.WebHdfs;
-import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.message.Message;
@@ -99,7 +99,7 @@ class DeployerServiceTest {
 
     @Test
     void refusesAReleaseWithoutHistoriesOnceTheUpgradeIsFinished() throws Exception {
-        hdfs.put(HistoryLayout.IN_FORCE, "1.0-abc");
+        hdfs.put(Upgrade.marker(), "1.0-abc");
         hdfs.put(Layout.RELEASES + "/0.9-old/landfall-flink-job.jar", "jar");
         StageEvent rollback = new StageEvent(
                 "back",

@@ -23,6 +23,7 @@ import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.generation.FileHistory;
 import io.landfall.job.ledger.CatchUp;
 import io.landfall.job.ledger.Commits;
+import io.landfall.job.upgrade.HistoriesInForce;
 import io.landfall.reading.check.UnstoredRows;
 import io.landfall.rows.export.CountingFile;
 import io.landfall.rows.hdfs.Hdfs;
@@ -76,7 +77,7 @@ public final class DirectJob implements AutoCloseable {
                 (int) Math.max(1, Math.min(machine.availableProcessors(), machine.maxMemory() / HEAP_PER_THREAD)));
         this.claims = new ProcessClaims(
                 settings, contracts, hdfs, new InboxReader(folder.toAbsolutePath()), threads, progress);
-        CatchUp.beginIfNew(hdfs);
+        HistoriesInForce.beginIfNew(hdfs);
     }
 
     /** What would be on HDFS. */

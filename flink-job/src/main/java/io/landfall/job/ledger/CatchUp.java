@@ -1,9 +1,7 @@
 package io.landfall.job.ledger;
 
-import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
-import io.landfall.contract.layout.LegacyLayout;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.job.landing.Claims;
 import io.landfall.job.landing.LostFile;
@@ -23,16 +21,6 @@ public final class CatchUp {
     private static final Logger LOG = LoggerFactory.getLogger(CatchUp.class);
 
     private CatchUp() {}
-
-    /** Puts histories in force on a root that no earlier release has used. */
-    public static void beginIfNew(Hdfs hdfs) throws IOException {
-        if (!hdfs.exists(HistoryLayout.IN_FORCE)
-                && hdfs.names(Layout.LEDGER).isEmpty()
-                && !hdfs.exists(Layout.RAW + "/" + Layout.PROBE)
-                && !hdfs.exists(LegacyLayout.ARCHIVE)) {
-            hdfs.writeNew(HistoryLayout.IN_FORCE, new byte[0]);
-        }
-    }
 
     /** Of all datasets that have a ledger. The janitor may be erasing a deleted one. */
     public static List<Claims> all(Hdfs hdfs) throws IOException {

@@ -5,7 +5,6 @@ import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Closing;
 import io.landfall.contract.internal.history.DatasetState;
-import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.history.decision.ImpossibleStepException;
@@ -59,11 +58,6 @@ public final class Commits {
     /** Frees what is kept of a temporary root. */
     public static void forget(Hdfs hdfs) {
         BY_ROOT.remove(hdfs.root());
-    }
-
-    /** See {@link HistoryLayout#IN_FORCE}. */
-    public boolean isInForce() throws IOException {
-        return hdfs.exists(HistoryLayout.IN_FORCE);
     }
 
     /** Reads from the newest state, which must not be kept. */

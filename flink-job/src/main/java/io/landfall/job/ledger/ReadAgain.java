@@ -4,6 +4,7 @@ import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -29,7 +30,7 @@ import java.util.function.Predicate;
  */
 public final class ReadAgain {
     private final String command;
-    private final Commits commits;
+    private final Hdfs hdfs;
     private final CommandLog receipts;
     private final KnownFiles files;
     private final ReprocessFile reprocess;
@@ -37,7 +38,7 @@ public final class ReadAgain {
 
     public ReadAgain(Hdfs hdfs, String command) {
         this.command = command;
-        this.commits = Commits.of(hdfs);
+        this.hdfs = hdfs;
         this.receipts = new CommandLog(hdfs);
         this.files = new KnownFiles(hdfs);
         this.reprocess = new ReprocessFile(hdfs);
@@ -99,7 +100,7 @@ public final class ReadAgain {
         boolean hidesQuestion = file.place().outcome() == Place.Outcome.ASKS
                 || (file.status() == FileStatus.WAITS
                         && !file.place().version().equals(version.id())
-                        && !commits.isInForce());
+                        && !Upgrade.isFinished(hdfs));
         if (hidesQuestion && !asksAgain) {
             throw new RefusedException(Message.of("answer.first").with("file", version.name()));
         }

@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Snapshots;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -68,16 +69,16 @@ final class Recovery {
         if (hdfs.names(folder(dataset)).isEmpty()) {
             return true;
         }
-        boolean isInForce = History.isInForce(hdfs);
+        boolean isUpgraded = Upgrade.isFinished(hdfs);
         Set<String> units = new TreeSet<>();
         for (String id : lost.stream().filter(UnitRef::isId).toList()) {
             if (!hdfs.exists(Layout.ledger(new UnitRef(dataset, id)))) {
                 units.add(id);
-            } else if (!isInForce) {
+            } else if (!isUpgraded) {
                 writer.log().sealedOtherwise().add(id);
             }
         }
-        boolean isTorn = isInForce && !changes.isEmpty();
+        boolean isTorn = isUpgraded && !changes.isEmpty();
         if (writer.log().state().number() > 0
                 && !(isTorn ? replay(changes) && endUnits(units) && decideAgain() : endUnits(units))) {
             return false;

@@ -12,7 +12,7 @@ import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.config.JobContracts;
-import io.landfall.job.ledger.CatchUp;
+import io.landfall.job.upgrade.HistoriesInForce;
 import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -107,7 +107,8 @@ class UnknownFilesTest {
 
     @Test
     void movesAFileOnlyIfItsNameDiffersInNothingButThePeriod() throws IOException {
-        CatchUp.beginIfNew(Hdfs.connect(Hdfs.scratchRoot(Files.createDirectories(folder.resolve("warehouse")))));
+        HistoriesInForce.beginIfNew(
+                Hdfs.connect(Hdfs.scratchRoot(Files.createDirectories(folder.resolve("warehouse")))));
         Hdfs hdfs = withSales("  - {property: landfall.series, value: additions}\n");
         assertThat(send(hdfs, "Sales June 2026.csv", "rpm\n1\n")).isEmpty();
         for (String name : List.of("Sales 2026 forecast.csv", "Form 2 North January.csv", "Form 2.csv")) {

@@ -12,8 +12,8 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
-import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.ImpossibleStepException;
@@ -166,7 +166,7 @@ class FollowChangesTest {
     @Test
     void aFileThatIsLeftOutDuringAnUpgradeKeepsItsReportsInRelease11() throws Exception {
         StoredSales sales = StoredSales.local(folder, "");
-        sales.hdfs.delete(HistoryLayout.IN_FORCE);
+        sales.hdfs.delete(Upgrade.marker());
         sales.writeAsBefore(sales.next("a", "1,1\n2,1"));
         sales.writeAsBefore(sales.next("b", "1,1\n2,2"));
         Commits process = sales.process();

@@ -21,6 +21,7 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.generation.FileHistory;
 import io.landfall.job.ledger.entry.Entries;
 import io.landfall.job.ledger.log.Committed;
+import io.landfall.job.upgrade.HistoriesInForce;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.stored.RowSummary;
 import java.io.IOException;
@@ -73,7 +74,7 @@ final class StoredSales {
         contract = ContractReader.read("sales.odcs.yaml", yaml);
         hdfs = Hdfs.connect(root + "/" + folder.getFileName());
         tables = new StoredTables(folder);
-        CatchUp.beginIfNew(hdfs);
+        HistoriesInForce.beginIfNew(hdfs);
         hdfs.write("raw/copy/original", new byte[0]);
         new ApplyContracts(hdfs, Clock.systemUTC())
                 .apply(List.of(new ContractReader.Document("sales.odcs.yaml", yaml)), "test");

@@ -15,8 +15,8 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.RecentManifests;
 import io.landfall.job.landing.claim.ClaimFiles;
 import io.landfall.job.landing.unit.LandUnit;
-import io.landfall.job.ledger.CatchUp;
 import io.landfall.job.parsing.LandedFiles;
+import io.landfall.job.upgrade.HistoriesInForce;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.manifest.Manifest;
 import io.landfall.rows.parsing.BatchReader;
@@ -173,7 +173,7 @@ class StoredAtLandingTest {
                 new JobSettings(root, folder.resolve("inbox").toString(), Duration.ZERO, Duration.ZERO, rangeBytes);
         Hdfs hdfs = Hdfs.connect(root);
         Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
-        CatchUp.beginIfNew(hdfs);
+        HistoriesInForce.beginIfNew(hdfs);
         new ApplyContracts(hdfs, clock)
                 .apply(
                         List.of(new ContractReader.Document(

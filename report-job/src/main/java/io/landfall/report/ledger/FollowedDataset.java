@@ -155,7 +155,7 @@ public final class FollowedDataset {
 
     /** One generation of a file; empty if its rows do not count. Without a series it is shown whole, whatever other files have. */
     public Optional<DatasetFiles> one(DatasetContract contract, FileRef file) throws IOException {
-        if (!hasHistory()) {
+        if (!locked(History::hasChanges)) {
             return locked(any -> fromLedger(contract, file));
         }
         return read(now -> {
@@ -216,7 +216,7 @@ public final class FollowedDataset {
 
     /** The generations under which the withdrawn versions of a path were sealed; before a rename these had another file id. */
     public Set<String> withdrawnAt(String path) throws IOException {
-        return hasHistory()
+        return locked(History::hasChanges)
                 ? read(now -> now.state().versionsAt(path).stream()
                         .filter(version -> now.state().status(version) == FileStatus.WITHDRAWN)
                         .flatMap(version ->
@@ -227,7 +227,7 @@ public final class FollowedDataset {
 
     /** The number of the last change that withdrew a version at a path, also if that was undone; else {@code Long.MAX_VALUE}. */
     public long lastWithdrawal(String path) throws IOException {
-        if (!hasHistory()) {
+        if (!locked(History::hasChanges)) {
             return Long.MAX_VALUE;
         }
         return read(now -> {
@@ -242,10 +242,5 @@ public final class FollowedDataset {
             }
             return Long.MAX_VALUE;
         });
-    }
-
-    private boolean hasHistory() throws IOException {
-        return locked(known -> known.state().number() > 0
-                || (History.isInForce(files) && known.change(1).isPresent()));
     }
 }

@@ -1,13 +1,19 @@
 package io.landfall.system;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -87,5 +93,19 @@ class ModulesTest {
                     .check(classes);
         }
         slices().matching("io.landfall.(**)").should().beFreeOfCycles().check(classes);
+        readersDoNotKnowOfTheUpgrade(classes);
+    }
+
+    /** They take what counts from {@link History}. The job writes, so it may ask, but only through {@link Upgrade#isFinished}. */
+    private static void readersDoNotKnowOfTheUpgrade(JavaClasses classes) {
+        DescribedPredicate<JavaClass> others =
+                resideOutsideOfPackages("..upgrade..").and(not(equivalentTo(History.class)));
+        noClasses().that(others).should().callMethod(Upgrade.class, "marker").check(classes);
+        noClasses()
+                .that(others.and(resideOutsideOfPackages("io.landfall.job..")))
+                .should()
+                .dependOnClassesThat(equivalentTo(Upgrade.class))
+                .allowEmptyShould(true)
+                .check(classes);
     }
 }

@@ -70,12 +70,8 @@ final class FollowedDataset {
                 .collect(Collectors.joining(" "));
     }
 
-    /** The file whose appearance changes the state, beside those of the ledger. */
     String awaited() throws IOException {
-        long number = history.state().number();
-        return number > 0 || History.isInForce(new WebHdfsFiles(hdfs))
-                ? HistoryLayout.change(name, number + 1)
-                : HistoryLayout.IN_FORCE;
+        return history.awaited();
     }
 
     /** Publishes what has changed; returns the number of versions that were written or removed. */

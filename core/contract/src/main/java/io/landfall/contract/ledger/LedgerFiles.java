@@ -11,4 +11,9 @@ public interface LedgerFiles {
 
     /** The content of a file below the HDFS root, if it is there. */
     Optional<byte[]> read(String path) throws IOException;
+
+    /** Whether a file is below the HDFS root. */
+    default boolean exists(String path) throws IOException {
+        return read(path).isPresent();
+    }
 }

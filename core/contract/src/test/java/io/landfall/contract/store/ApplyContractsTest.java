@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.InvalidContractException;
-import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.layout.Layout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -215,7 +215,7 @@ class ApplyContractsTest {
         String columns = COLUMNS + ", {name: side, logicalType: string}, {name: flow, logicalType: number%s}";
         String sign =
                 ", customProperties: [{property: landfall.sign, value: {column: side, negative: [out], positive: [in]}}]";
-        files.put(HistoryLayout.IN_FORCE, new byte[0]);
+        files.put(Upgrade.marker(), new byte[0]);
         contracts.apply(List.of(contract("rivers", "1.0.0", columns.formatted(""))), "anna");
         files.put(Layout.ledger("rivers") + "/0123456789abcdef-g1.jsonl", new byte[0]);
 
@@ -287,7 +287,7 @@ class ApplyContractsTest {
         assertThatThrownBy(() -> contracts.edit(
                         "rivers", "anna", editor -> editor.setProperty(editor.root(), "landfall.series", "additions")))
                 .hasMessageContaining("Finish the upgrade");
-        files.put(HistoryLayout.IN_FORCE, new byte[0]);
+        files.put(Upgrade.marker(), new byte[0]);
         assertThat(contracts.apply(newer, "anna").orElseThrow().changes())
                 .singleElement()
                 .asString()

@@ -81,6 +81,7 @@ public final class Hdfs implements ContractFiles {
     }
 
     /** Whether there is a file or folder. */
+    @Override
     public boolean exists(String below) throws IOException {
         return files.status(below).isPresent();
     }

@@ -1,8 +1,10 @@
 package io.landfall.deployer.upgrade;
 
 import io.landfall.contract.hdfs.WebHdfs;
+import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.history.HistoryLayout;
-import io.landfall.contract.internal.upgrade.UpgradeNotes;
+import io.landfall.contract.internal.upgrade.Upgrade;
+import io.landfall.contract.internal.upgrade.notes.UpgradeNotes;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.LegacyLayout;
 import io.landfall.contract.message.Message;
@@ -18,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finishes the upgrade to 1.2: writes {@link HistoryLayout#IN_FORCE} when the job and all services can follow histories, and the job
+ * Finishes the upgrade to 1.2: writes {@link Upgrade#marker} when the job and all services can follow histories, and the job
  * has proved that it works. From then on it refuses the releases that can't.
  */
 public final class UpgradeGate {
@@ -57,7 +59,7 @@ public final class UpgradeGate {
 
     /** Why the upgrade is unfinished, for the admin; empty if it is finished, or if no release has run here yet. */
     public static Optional<String> unfinished(WebHdfs hdfs) throws IOException, InterruptedException {
-        if (hdfs.bytes(HistoryLayout.IN_FORCE).isPresent() || isNew(hdfs)) {
+        if (Upgrade.isFinished(new WebHdfsFiles(hdfs)) || isNew(hdfs)) {
             return Optional.empty();
         }
         return Optional.of(hdfs.find(REASON).orElse("no deployer of the new release has checked it yet"));
@@ -70,8 +72,8 @@ public final class UpgradeGate {
                 && hdfs.list(LegacyLayout.ARCHIVE).isEmpty();
     }
 
-    public boolean isFinished() throws IOException, InterruptedException {
-        finished = finished || hdfs.bytes(HistoryLayout.IN_FORCE).isPresent();
+    public boolean isFinished() throws IOException {
+        finished = finished || Upgrade.isFinished(new WebHdfsFiles(hdfs));
         return finished;
     }
 
@@ -98,7 +100,7 @@ public final class UpgradeGate {
         }
         Optional<String> reason = reason(release, now);
         if (reason.isEmpty()) {
-            hdfs.writeNew(HistoryLayout.IN_FORCE, release.getBytes(StandardCharsets.UTF_8));
+            hdfs.writeNew(Upgrade.marker(), release.getBytes(StandardCharsets.UTF_8));
             hdfs.delete(REASON);
             LOG.info("the upgrade is finished; releases before 1.2 are refused from now on");
         } else if (!reason.get().equals(written)) {

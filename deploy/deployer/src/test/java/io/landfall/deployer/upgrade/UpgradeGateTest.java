@@ -3,7 +3,8 @@ package io.landfall.deployer.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.internal.history.HistoryLayout;
-import io.landfall.contract.internal.upgrade.UpgradeNotes;
+import io.landfall.contract.internal.upgrade.Upgrade;
+import io.landfall.contract.internal.upgrade.notes.UpgradeNotes;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -64,7 +65,7 @@ class UpgradeGateTest {
 
         assertThat(reason("new", 1)).isEmpty();
 
-        assertThat(hdfs.client().find(HistoryLayout.IN_FORCE)).contains("new");
+        assertThat(hdfs.client().find(Upgrade.marker())).contains("new");
         assertThat(gate.refusal("new")).isEmpty();
         assertThat(gate.refusal("old").orElseThrow().english()).contains("old is older than 1.2");
     }

@@ -10,6 +10,7 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.Step;
 import io.landfall.job.config.JobContracts;
@@ -21,7 +22,6 @@ import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.generation.FileHistory;
 import io.landfall.job.landing.generation.ReprocessFile;
-import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.KnownFiles;
 import io.landfall.job.ledger.log.Committed;
 import io.landfall.rows.hdfs.Hdfs;
@@ -61,7 +61,7 @@ public final class ReplaceFile implements Handler {
         CommandLog commands = new CommandLog(hdfs);
         Optional<Version> own = commands.read(order.id(), "plan", Version.class);
         if (own.isEmpty()
-                && Commits.of(hdfs).isInForce()
+                && Upgrade.isFinished(hdfs)
                 && commands.read(order.id(), fileId, Claim.class).isEmpty()) {
             own = files.of(dataset, fileId)
                     .filter(file -> !file.isUnread())

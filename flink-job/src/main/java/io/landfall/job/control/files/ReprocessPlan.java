@@ -6,6 +6,7 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -54,8 +55,7 @@ record ReprocessPlan(
             if (file.isUnread() || chosen.versions().isEmpty()) {
                 files.add(file.path());
             }
-            if (chosen.versions().size() + (file.isUnread() ? 1 : 0) > 1
-                    && !Commits.of(hdfs).isInForce()) {
+            if (chosen.versions().size() + (file.isUnread() ? 1 : 0) > 1 && !Upgrade.isFinished(hdfs)) {
                 // Release 1.1 knows one content of a path.
                 file.own().filter(any -> !file.isUnread()).ifPresent(versions::add);
             } else if (file.isUnread()) {

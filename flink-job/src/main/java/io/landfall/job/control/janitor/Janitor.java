@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.event.CommandReplays;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -124,7 +125,7 @@ public final class Janitor {
                 sweep.passOn(CatchUp.one(hdfs, contract.dataset()));
             }
         }
-        if (Commits.of(hdfs).isInForce()) {
+        if (Upgrade.isFinished(hdfs)) {
             obsolete(CONTENT, sweep);
             if (!dryRun) {
                 hdfs.deleteFolder(CONTENT);

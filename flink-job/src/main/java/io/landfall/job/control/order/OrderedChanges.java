@@ -4,6 +4,7 @@ import io.landfall.contract.command.Argument;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.HeldChange;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.Step;
 import io.landfall.job.landing.CommandLog;
@@ -19,11 +20,13 @@ import java.util.Optional;
 public final class OrderedChanges {
     private static final String NOTHING = "unchanged";
 
+    private final Hdfs hdfs;
     private final Commits commits;
     private final CommandLog receipts;
     private final Clock clock;
 
     public OrderedChanges(Hdfs hdfs, Clock clock) {
+        this.hdfs = hdfs;
         this.commits = Commits.of(hdfs);
         this.receipts = new CommandLog(hdfs);
         this.clock = clock;
@@ -36,7 +39,7 @@ public final class OrderedChanges {
 
     /** Refuses what release 1.1 would misread. */
     public void requireInForce() throws IOException, RefusedException {
-        if (!commits.isInForce()) {
+        if (!Upgrade.isFinished(hdfs)) {
             throw new RefusedException(Message.of("command.not-in-force"));
         }
     }

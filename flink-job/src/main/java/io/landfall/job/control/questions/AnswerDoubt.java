@@ -15,6 +15,7 @@ import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.history.decision.Step;
@@ -65,7 +66,7 @@ final class AnswerDoubt {
         if (isDoubt && isBeyondLedger(order)) {
             changes.requireInForce();
         }
-        return isDoubt && commits.isInForce();
+        return isDoubt && Upgrade.isFinished(hdfs);
     }
 
     /** Release 1.1 knows no answers for files that count, no lasting ones about other files, no single rows that end, and one version of a path. */

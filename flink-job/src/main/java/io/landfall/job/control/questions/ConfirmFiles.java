@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.refusal.RefusedException;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Unusual;
@@ -22,7 +23,6 @@ import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
 import io.landfall.job.landing.CommandLog;
 import io.landfall.job.landing.generation.ReprocessFile.Terms;
-import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.KnownFiles;
 import io.landfall.job.ledger.log.Committed;
 import io.landfall.rows.hdfs.Hdfs;
@@ -78,10 +78,10 @@ public final class ConfirmFiles implements Handler {
             throw new RefusedException(Message.of("comparison.confirm.which"));
         }
         KnownFiles files = new KnownFiles(hdfs);
-        boolean isInForce = Commits.of(hdfs).isInForce();
+        boolean isUpgraded = Upgrade.isFinished(hdfs);
         // Sealing ends the doubt of a version that is processed again with this answer.
         Predicate<Version> needsEntry = version -> version.status() == Decision.Status.ACCEPTED
-                && (version.stored().unusual() || !isInForce);
+                && (version.stored().unusual() || !isUpgraded);
         List<LedgerEntry> unusual = files.sources(
                 dataset, fileId, needsEntry, entry -> !Unusual.of(entry).isEmpty());
         List<String> doubted = files.all(dataset, fileId).stream()

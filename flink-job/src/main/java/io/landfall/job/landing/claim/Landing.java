@@ -25,6 +25,7 @@ import io.landfall.job.landing.copy.ChangedTimes;
 import io.landfall.job.landing.copy.ClearInbox;
 import io.landfall.job.landing.copy.CopyEarly;
 import io.landfall.job.ledger.CatchUp;
+import io.landfall.job.upgrade.HistoriesInForce;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class Landing {
     /** Claims the generations of settled files. */
     public static AsyncFunction<ArrivalNotice, Claims> claim(JobSettings settings) {
         return new BlockingAsyncFunction<>(settings, CLAIMS_AT_ONCE, hdfs -> {
-            CatchUp.beginIfNew(hdfs);
+            HistoriesInForce.beginIfNew(hdfs);
             ClaimFiles files = new ClaimFiles(hdfs, new ChangedTimes(settings.inbox(), hdfs));
             FolderPresence presence =
                     new FolderPresence(hdfs, new AbsentFiles(settings.inbox(), settings.sentinel()), Clock.systemUTC());

@@ -3,6 +3,7 @@ package io.landfall.job.landing.unit;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -27,7 +28,6 @@ import io.landfall.job.landing.copy.InboxReader;
 import io.landfall.job.landing.copy.Inputs;
 import io.landfall.job.landing.copy.OpenProofs;
 import io.landfall.job.landing.copy.RawCopies;
-import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.WriteLedger;
 import io.landfall.reading.landed.LandedFile;
 import io.landfall.rows.hdfs.Hdfs;
@@ -255,8 +255,7 @@ public final class LandUnit {
         DatasetContract contract = unit.contract();
         List<LandedFile> files = landed(unit);
         // After a rollback, release 1.1 would not compare the keys of different splits.
-        boolean wholeFiles =
-                !contract.fileRules().keys().isEmpty() && !Commits.of(hdfs).isInForce();
+        boolean wholeFiles = !contract.fileRules().keys().isEmpty() && !Upgrade.isFinished(hdfs);
         List<Split> splits = PlanSplits.of(files, rangeBytes, contract, wholeFiles);
         Optional<SqlInputs> sql = RuleScreen.needsSql(contract)
                 ? Optional.of(SqlInputs.now(contract.sql().orElseThrow(), hdfs))
@@ -279,7 +278,7 @@ public final class LandUnit {
             return Optional.empty(); // all that is to be known of it stands in the ledger
         }
         if (!claim.unit().isOfMany()
-                && !Commits.of(hdfs).isInForce()) { // by this, release 1.1 recognises copies after a rollback
+                && !Upgrade.isFinished(hdfs)) { // by this, release 1.1 recognises copies after a rollback
             LandedFile file = manifest.files().get(0);
             hdfs.write(
                     Layout.content(claim.about(), file.sha256()),

@@ -4,9 +4,9 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.event.Endings;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
-import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.KeptCompanion;
@@ -187,7 +187,7 @@ public final class LedgerGaps {
                 .isPresent()) {
             return Message.of("commit.withdrawn");
         }
-        return History.isInForce(hdfs) ? Endings.KEPT : Endings.KEPT_DURING_UPGRADE;
+        return Upgrade.isFinished(hdfs) ? Endings.KEPT : Endings.KEPT_DURING_UPGRADE;
     }
 
     private LedgerEntry.Builder end(FileRef file, LedgerEntry ended, LedgerEntry newest, Message reason) {

@@ -6,8 +6,8 @@ import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.History;
-import io.landfall.contract.internal.history.HistoryLayout;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -48,7 +48,7 @@ class ExpireFilesTest {
     @BeforeEach
     void connects() throws IOException {
         hdfs = Hdfs.connect(Hdfs.scratchRoot(root));
-        hdfs.write(HistoryLayout.IN_FORCE, new byte[0]);
+        hdfs.write(Upgrade.marker(), new byte[0]);
         new ApplyContracts(hdfs, Clock.systemUTC())
                 .apply(List.of(new ContractReader.Document("readings.odcs.yaml", document())), "test");
     }

@@ -10,7 +10,7 @@ import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.claim.ClaimFiles;
-import io.landfall.job.ledger.CatchUp;
+import io.landfall.job.upgrade.HistoriesInForce;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.manifest.Manifest;
 import java.io.IOException;
@@ -89,7 +89,7 @@ class LandUnitTest {
 
     private Claim claim(int files) throws IOException {
         byte[] document = CONTRACT.getBytes(StandardCharsets.UTF_8);
-        CatchUp.beginIfNew(hdfs());
+        HistoriesInForce.beginIfNew(hdfs());
         new ApplyContracts(hdfs(), Clock.systemUTC())
                 .apply(List.of(new ContractReader.Document("scales.odcs.yaml", document)), "test");
         String contract = ContractReader.read("scales", document).sha256();

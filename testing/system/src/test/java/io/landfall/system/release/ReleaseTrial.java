@@ -10,7 +10,7 @@ import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.HistoryLayout;
-import io.landfall.contract.internal.upgrade.UpgradeNotes;
+import io.landfall.contract.internal.upgrade.notes.UpgradeNotes;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.deployer.status.JobStatus;

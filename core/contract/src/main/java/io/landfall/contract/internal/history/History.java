@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.history;
 
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
@@ -42,11 +43,6 @@ public final class History {
         return history;
     }
 
-    /** See {@link HistoryLayout#IN_FORCE}. */
-    public static boolean isInForce(LedgerFiles files) throws IOException {
-        return files.read(HistoryLayout.IN_FORCE).isPresent();
-    }
-
     /**
      * What a refresh found.
      *
@@ -66,7 +62,7 @@ public final class History {
     /** Reads what has changed. */
     public News refresh() throws IOException {
         boolean anew = state.number() == 0;
-        if (anew && (!isInForce(files) || completed(1).isEmpty())) {
+        if (anew && (!Upgrade.isFinished(files) || completed(1).isEmpty())) {
             return new News(readLedger(), List.of());
         }
         DatasetState folded = anew ? Snapshots.newest(files, dataset) : state;
@@ -83,6 +79,18 @@ public final class History {
         changes.forEach(folded::apply); // only now, so that a failed read hides no change from the follower
         state = folded;
         return new News(anew, changes);
+    }
+
+    /** Whether the dataset has changes that count. If not, its state comes from the ledger alone. */
+    public boolean hasChanges() throws IOException {
+        return state.number() > 0 || (Upgrade.isFinished(files) && change(1).isPresent());
+    }
+
+    /** The file whose appearance changes the state, beside those of the ledger. */
+    public String awaited() throws IOException {
+        return state.number() > 0 || Upgrade.isFinished(files)
+                ? HistoryLayout.change(dataset, state.number() + 1)
+                : Upgrade.marker();
     }
 
     /** The change with a number, if it is committed. */

@@ -2,12 +2,6 @@ package io.landfall.contract.internal.history;
 
 /** Where histories are, below the HDFS root. */
 public final class HistoryLayout {
-    /**
-     * This file exists once all parts run 1.2 or later. Until then a job of 1.1 may write the ledger, so readers follow the ledger,
-     * and nothing is written that 1.1 would misread.
-     */
-    public static final String IN_FORCE = "control/history-in-force";
-
     public static final String FOLDER = "history";
 
     /** HDFS limits the number of files in a folder. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.current.CurrentRows;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class HistoryTest implements LedgerFiles {
     private static final String DATASET = "sales";
 
-    private final Map<String, byte[]> files = new HashMap<>(Map.of(HistoryLayout.IN_FORCE, new byte[0]));
+    private final Map<String, byte[]> files = new HashMap<>(Map.of(Upgrade.marker(), new byte[0]));
     private int reads;
 
     @Override
@@ -58,7 +59,7 @@ class HistoryTest implements LedgerFiles {
         LedgerEntry second = commit(2, RowSet.NONE);
         assertThat(CurrentRows.of(this, DATASET).files()).containsExactly(first, second);
 
-        files.remove(HistoryLayout.IN_FORCE);
+        files.remove(Upgrade.marker());
         assertThat(CurrentRows.of(this, DATASET).files()).containsExactly(second);
     }
 

@@ -6,12 +6,12 @@ import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.internal.columns.OpenTypes;
-import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.Summaries;
 import io.landfall.contract.internal.title.TitleCell;
+import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
@@ -24,7 +24,7 @@ public final class NewProperties {
 
     /** Whether contracts may have them: after the upgrade, or on a root on which no job has run yet. */
     public static boolean areAllowed(LedgerFiles files) throws IOException {
-        return History.isInForce(files)
+        return Upgrade.isFinished(files)
                 || (files.names(Layout.LEDGER).isEmpty()
                         && files.names("raw/" + Layout.PROBE).isEmpty());
     }

@@ -1,14 +1,16 @@
-package io.landfall.contract.internal.upgrade;
+package io.landfall.contract.internal.upgrade.notes;
 
 import io.landfall.contract.hdfs.WebHdfs;
-import io.landfall.contract.internal.history.HistoryLayout;
+import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.runtime.Daemons;
+import io.landfall.contract.internal.upgrade.Upgrade;
+import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Until {@link HistoryLayout#IN_FORCE} exists, each service keeps an empty file on HDFS fresh, to show that it can follow histories.
+ * Until the {@link Upgrade} is finished, each service keeps an empty file on HDFS fresh, to show that it can follow histories.
  * The note of a service that is replaced by an earlier release grows old.
  */
 public final class UpgradeNotes {
@@ -28,10 +30,10 @@ public final class UpgradeNotes {
         return RENEWING.get() > 0;
     }
 
-    /** Finds out whether a path below the root exists. */
+    /** Connects to HDFS, which may fail at first. */
     @FunctionalInterface
-    public interface Exists {
-        boolean test(String path) throws IOException, InterruptedException;
+    public interface Connect {
+        LedgerFiles files() throws IOException;
     }
 
     /** Writes an empty file below the root, or replaces it. */
@@ -42,18 +44,18 @@ public final class UpgradeNotes {
 
     /** Starts a daemon thread for the service with this name. It ends when the upgrade is finished. */
     public static void start(String service, WebHdfs hdfs) {
-        start(service, path -> hdfs.bytes(path).isPresent(), path -> hdfs.write(path, new byte[0]));
+        start(service, () -> new WebHdfsFiles(hdfs), path -> hdfs.write(path, new byte[0]));
     }
 
     /** The same with another client of HDFS. */
-    public static void start(String service, Exists exists, Touch touch) {
+    public static void start(String service, Connect connect, Touch touch) {
         RENEWING.incrementAndGet();
-        Daemons.start("upgrade note", () -> run(service, exists, touch));
+        Daemons.start("upgrade note", () -> run(service, connect, touch));
     }
 
-    private static void run(String service, Exists exists, Touch touch) {
+    private static void run(String service, Connect connect, Touch touch) {
         try {
-            while (renew(service, exists, touch)) {
+            while (renew(service, connect, touch)) {
                 Thread.sleep(INTERVAL.toMillis());
             }
             RENEWING.decrementAndGet();
@@ -63,9 +65,9 @@ public final class UpgradeNotes {
     }
 
     /** Returns whether the note is still needed. */
-    private static boolean renew(String service, Exists exists, Touch touch) throws InterruptedException {
+    private static boolean renew(String service, Connect connect, Touch touch) throws InterruptedException {
         try {
-            if (exists.test(HistoryLayout.IN_FORCE)) {
+            if (Upgrade.isFinished(connect.files())) {
                 return false;
             }
             touch.write(FOLDER + "/" + service);
