@@ -16,7 +16,7 @@ import io.landfall.contract.reading.Statement;
 import io.landfall.history.check.AuditFolder;
 import io.landfall.history.comparison.StoredFolderRows;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
@@ -49,7 +49,7 @@ final class AuditedFolder {
     AuditedFolder(
             DatasetContract contract, DatasetState state, List<LedgerEntry> newest, Hdfs store, boolean areAnswersProof)
             throws IOException {
-        Rules rules = new Rules(contract);
+        RelationRules rules = new RelationRules(contract);
         AuditFolder audit = new AuditFolder(rules, state, areAnswersProof);
         StoredFolderRows rows = new StoredFolderRows(store, rules);
         boolean fit = rows.fit(audit.versions());
@@ -66,7 +66,7 @@ final class AuditedFolder {
         amountTitle.ifPresent(title -> findSums(rules, newest, title));
     }
 
-    private void findSums(Rules rules, List<LedgerEntry> newest, String title) {
+    private void findSums(RelationRules rules, List<LedgerEntry> newest, String title) {
         List<SumFiles.Total> totals =
                 newest.stream().flatMap(entry -> total(entry, title).stream()).toList();
         Map<String, List<SumFiles.Total>> found = SumFiles.find(totals, rules.is(SeriesRules.Kind.SNAPSHOTS));

@@ -87,7 +87,7 @@ public final class Commits {
 
     /** What the command with this id has committed, if anything. */
     public Optional<Committed> committed(String dataset, String id) throws IOException {
-        return locked(dataset, transaction -> transaction.repeat(id));
+        return locked(dataset, transaction -> transaction.committedBefore(id));
     }
 
     /** Commits the files of a unit, unless it has its ledger file. The entries that are written follow the verdicts. */

@@ -28,7 +28,7 @@ import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.hdfs.PinnedContracts;
 import io.landfall.rows.manifest.CellEdit;
 import io.landfall.rows.manifest.Corrections;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +58,7 @@ public final class KeepCorrections {
 
     private final Hdfs hdfs;
     private final Commits commits;
-    private final Rules rules;
+    private final RelationRules rules;
     private final String dataset;
     private final KnownFiles files;
     private final CommandLog receipts;
@@ -71,7 +71,7 @@ public final class KeepCorrections {
     public KeepCorrections(Hdfs hdfs, Commits commits, DatasetContract contract) {
         this.hdfs = hdfs;
         this.commits = commits;
-        this.rules = new Rules(contract);
+        this.rules = new RelationRules(contract);
         this.dataset = contract.dataset();
         this.files = new KnownFiles(hdfs);
         this.receipts = new CommandLog(hdfs);
@@ -263,7 +263,7 @@ public final class KeepCorrections {
         Map<Long, Map<String, String>> rows = new HashMap<>();
         List<CellEdit> edits = new ArrayList<>();
         for (CorrectedRow row : match.find()) {
-            if (rules.keeps(row) && !source.ended().contains(row.number())) {
+            if (rules.keepsCorrection(row) && !source.ended().contains(row.number())) {
                 rows.putAll(taken.apply(row).rows());
                 edits.addAll(taken.apply(row).edits());
             }

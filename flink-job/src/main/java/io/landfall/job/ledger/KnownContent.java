@@ -13,7 +13,7 @@ import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.text.Sha256;
 import io.landfall.history.decision.Decide;
 import io.landfall.reading.date.FileDates;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +23,13 @@ import java.util.stream.Collectors;
 public final class KnownContent {
     private static final String BEFORE_NAME_VALUES = "/";
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final DatasetContract contract;
     private final List<Column> fromName;
     private final boolean isDatedByPath;
 
     public KnownContent(DatasetContract contract) {
-        this.rules = new Rules(contract);
+        this.rules = new RelationRules(contract);
         this.contract = contract;
         this.fromName = contract.series().stream()
                 .flatMap(series -> contract.columns().stream()

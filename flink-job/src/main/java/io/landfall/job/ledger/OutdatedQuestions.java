@@ -57,7 +57,7 @@ final class OutdatedQuestions {
         List<Claim> claims = new ArrayList<>();
         for (FileRef file : asking) {
             try {
-                if (claims.size() < MAX_FILES && isSettled(files.entry(file), contract)) {
+                if (claims.size() < MAX_FILES && isAnsweredBy(files.entry(file), contract)) {
                     claims.add(claim(file, contract));
                 }
             } catch (RefusedException | FileNotFoundException | InvalidContractException e) {
@@ -81,7 +81,7 @@ final class OutdatedQuestions {
                                 false));
     }
 
-    private boolean isSettled(LedgerEntry entry, DatasetContract now) throws IOException {
+    private boolean isAnsweredBy(LedgerEntry entry, DatasetContract now) throws IOException {
         if (entry.question().isEmpty() || entry.contractSha256().equals(now.sha256())) {
             return false;
         }
@@ -93,10 +93,10 @@ final class OutdatedQuestions {
         }
         return question.kind() == Question.Kind.DATE_ORDER
                 && question.subject().isEmpty()
-                && !dates(now).equals(dates(contracts.of(now.dataset(), entry.contractSha256())));
+                && !dateSettings(now).equals(dateSettings(contracts.of(now.dataset(), entry.contractSha256())));
     }
 
-    private static List<Object> dates(DatasetContract contract) {
+    private static List<Object> dateSettings(DatasetContract contract) {
         return List.of(
                 contract.reading().open().contains(Question.Kind.DATE_ORDER.topic("")),
                 contract.columns().stream()

@@ -46,7 +46,7 @@ final class Transaction {
     private static final Logger LOG = LoggerFactory.getLogger(Transaction.class);
 
     /** So many waiting files are asked anew after a change. The others are when someone answers. */
-    private static final int MAX_VAIN_REVIEWS = 50;
+    private static final int MAX_STILL_WAITING = 50;
 
     private final Hdfs hdfs;
     private final String dataset;
@@ -86,7 +86,7 @@ final class Transaction {
             DatasetState state = writer.log().state();
             Optional<Change> before = changeOf(cause.id());
             if (before.isPresent()) {
-                return again(before.get());
+                return publishAgain(before.get());
             }
             List<LedgerEntry> open = own.isEmpty() || hdfs.exists(own.get(0).path()) ? List.of() : own;
             List<Step> all = new ArrayList<>(steps);
@@ -105,10 +105,10 @@ final class Transaction {
         }
     }
 
-    Optional<Committed> repeat(String id) throws IOException {
+    Optional<Committed> committedBefore(String id) throws IOException {
         writer.refresh();
         Optional<Change> change = changeOf(id);
-        return change.isPresent() ? Optional.of(again(change.get())) : Optional.empty();
+        return change.isPresent() ? Optional.of(publishAgain(change.get())) : Optional.empty();
     }
 
     private Optional<Change> changeOf(String id) throws IOException {
@@ -127,7 +127,7 @@ final class Transaction {
         return Optional.empty();
     }
 
-    private Committed again(Change change) throws IOException {
+    private Committed publishAgain(Change change) throws IOException {
         for (String unit : change.units()) {
             hdfs.ledger().entries(new UnitRef(dataset, unit)).ifPresent(this::publish);
         }
@@ -262,10 +262,10 @@ final class Transaction {
     /** Under a contract without a series, a file waits until someone answers, as it did in 1.1. */
     private void review() throws IOException {
         Comparing under = prepare();
-        int vain = 0;
+        int stillWaiting = 0;
         while (DoubtPolicy.of(under.contract()).asksAboutOtherFiles()
                 && !unreviewed.isEmpty()
-                && vain < MAX_VAIN_REVIEWS) {
+                && stillWaiting < MAX_STILL_WAITING) {
             Change change = unreviewed.remove();
             Set<String> touched = change.versions().stream().map(Version::id).collect(Collectors.toSet());
             List<Version> due =
@@ -273,15 +273,15 @@ final class Transaction {
             due.sort(Comparator.comparing(version -> Collections.disjoint(
                     touched, version.decision().doubt().orElseThrow().others())));
             for (Version version : due) {
-                if ((vain < MAX_VAIN_REVIEWS || change.cause().kind() == Change.Kind.CONTRACT)
-                        && stillWaits(version.id())) {
-                    vain++;
+                if ((stillWaiting < MAX_STILL_WAITING || change.cause().kind() == Change.Kind.CONTRACT)
+                        && reviewLeavesWaiting(version.id())) {
+                    stillWaiting++;
                 }
             }
         }
     }
 
-    private boolean stillWaits(String id) throws IOException {
+    private boolean reviewLeavesWaiting(String id) throws IOException {
         while (true) {
             Comparing under = prepare();
             DatasetState state = writer.log().state();

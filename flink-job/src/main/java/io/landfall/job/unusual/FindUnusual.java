@@ -50,7 +50,7 @@ public final class FindUnusual {
     private static final String STAGE = "sealing";
 
     /** These notes come from the history and the checks, which decide about them anew. */
-    private static final Set<String> DOUBTS = Set.of("unusual.doubt", "unusual.repeats", "unusual.check");
+    private static final Set<String> NOTES_OF_OTHERS = Set.of("unusual.doubt", "unusual.repeats", "unusual.check");
 
     private final Commits commits;
     private final FileHistory history;
@@ -114,7 +114,7 @@ public final class FindUnusual {
                                     List.of(),
                                     Map.of(),
                                     List.of())
-                            : compare(manifest, contract, files, profiles, known.values()));
+                            : compareUnit(manifest, contract, files, profiles, known.values()));
         }
         Set<String> compared = Set.copyOf(result.compared());
         Map<String, Verdict> verdicts = new HashMap<>();
@@ -128,9 +128,9 @@ public final class FindUnusual {
             Comparison.dateCheck(contract, () -> profiles.apply(candidate), notes)
                     .ifPresent(checks::add);
             if (!notes.isEmpty()) {
-                String asksWith = result.questions().getOrDefault(file.fileId(), file.fileId());
+                String askingFile = result.questions().getOrDefault(file.fileId(), file.fileId());
                 Question question = Unusual.question(
-                        new FileRef(file.dataset(), asksWith, file.generation(), file.name()),
+                        new FileRef(file.dataset(), askingFile, file.generation(), file.name()),
                         notes.stream().filter(Unusual::isReason).toList());
                 verdicts.put(
                         file.fileId(),
@@ -169,7 +169,7 @@ public final class FindUnusual {
                         .orElse(true);
     }
 
-    private Compared compare(
+    private Compared compareUnit(
             Manifest manifest,
             DatasetContract contract,
             List<Candidate> files,
@@ -192,7 +192,7 @@ public final class FindUnusual {
             Profile profile = next.getKey();
             LandedFile file = next.getValue().file();
             String fileId = profile.file().fileId();
-            Result found = compare(profile, file, comparison, contract);
+            Result found = compareFile(profile, file, comparison, contract);
             if (!found.notes().isEmpty()) {
                 unit.notes().put(fileId, found.notes());
             }
@@ -241,22 +241,22 @@ public final class FindUnusual {
     }
 
     /** Without corrections, processing a file again raises no new doubt about it, and ends one only if its values may have changed. */
-    private Result compare(Profile profile, LandedFile file, Comparison comparison, DatasetContract contract)
+    private Result compareFile(Profile profile, LandedFile file, Comparison comparison, DatasetContract contract)
             throws IOException {
         Optional<LedgerEntry> before = storedBefore(file);
         if (before.isEmpty()) {
             return comparison.judge(profile);
         }
         List<Message> reasons = Unusual.of(before.get()).stream()
-                .filter(reason -> !DOUBTS.contains(reason.code()))
+                .filter(reason -> !NOTES_OF_OTHERS.contains(reason.code()))
                 .toList();
-        boolean hasFewNewRows =
+        boolean hasNotDoubled =
                 2 * before.get().rows().stored() > profile.rows().stored();
-        if (reasons.isEmpty() && hasFewNewRows && !before.get().corrections().equals(file.corrections())) {
+        if (reasons.isEmpty() && hasNotDoubled && !before.get().corrections().equals(file.corrections())) {
             // Its peers include the file as it was, so only what the correction brings is unusual.
             return Result.of(comparison.judge(profile).notes());
         }
-        if (reasons.isEmpty() && hasFewNewRows && Unusual.answer(before.get()).isEmpty()) {
+        if (reasons.isEmpty() && hasNotDoubled && Unusual.answer(before.get()).isEmpty()) {
             return Result.of(List.of());
         }
         List<Profile> others = comparison.othersThan(profile);

@@ -21,7 +21,7 @@ import io.landfall.job.arrival.FolderAtRest;
 import io.landfall.job.control.DirectAnswers;
 import io.landfall.job.direct.DirectJob;
 import io.landfall.job.direct.Progress;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -122,7 +122,7 @@ class FolderDamageTest {
             return;
         }
         folders++;
-        Rules rules = new Rules(contract);
+        RelationRules rules = new RelationRules(contract);
         StoredFolderRows rows = new StoredFolderRows(job.store(), rules);
         String name = folder.plan.seed + " " + folder.plan.story + " " + folder.plan.habits;
         if (new AuditFolder(rules, right, false).findings(rows).stream().anyMatch(FolderFinding::isFault)) {

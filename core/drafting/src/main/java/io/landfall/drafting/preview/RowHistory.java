@@ -10,7 +10,7 @@ import io.landfall.rows.cell.FileRecords;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.hdfs.PinnedContracts;
 import io.landfall.rows.manifest.CellEdit;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ final class RowHistory {
     /** The earliest first. */
     List<RowView.Edit> of(Version version, FileRecords file, FileRecord record) throws IOException {
         List<RowView.Edit> history = new ArrayList<>(corrections(file, record, ""));
-        Rules rules = new Rules(file.contract());
+        RelationRules rules = new RelationRules(file.contract());
         Version later = version;
         FileRecord newer = record;
         long searched = 0;
@@ -149,7 +149,7 @@ final class RowHistory {
     }
 
     /** The versions whose rows it may have ended, the latest first. */
-    private List<Version> earlier(Version version, Rules rules) throws IOException {
+    private List<Version> earlier(Version version, RelationRules rules) throws IOException {
         return files.read(rules.contract().dataset(), state -> {
             Set<String> line = new HashSet<>(Set.of(version.id()));
             for (int depth = 0; depth < MAX_VERSIONS; depth++) {

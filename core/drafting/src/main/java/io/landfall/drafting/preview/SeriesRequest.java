@@ -29,7 +29,7 @@ import io.landfall.history.decision.Step;
 import io.landfall.history.decision.VersionRows.Selection;
 import io.landfall.reading.question.DraftQuestions;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public record SeriesRequest(String dataset, String sha256) implements WorkerRequ
                 .map(version -> version.decision().successor())
                 .collect(Collectors.toSet());
         return state.versions().stream()
-                .sorted(new Rules(contract).order().reversed())
+                .sorted(new RelationRules(contract).order().reversed())
                 .collect(Collectors.groupingBy(Version::sender))
                 .values()
                 .stream()
@@ -120,7 +120,7 @@ public record SeriesRequest(String dataset, String sha256) implements WorkerRequ
                     ? declared.deepCopy().without("complete")
                     : JsonNodeFactory.instance.objectNode();
             value.put("kind", kind.name().toLowerCase(Locale.ROOT));
-            if (kind == Kind.OVERLAPPING && new Rules(contract).key().isEmpty()) {
+            if (kind == Kind.OVERLAPPING && new RelationRules(contract).key().isEmpty()) {
                 value.put("complete", true);
             }
             if (kind != series.kind()
@@ -141,7 +141,7 @@ public record SeriesRequest(String dataset, String sha256) implements WorkerRequ
         ContractEditor editor = new ContractEditor(document);
         try {
             Edits.apply(List.of(edit), editor);
-            state.apply(recompared(hdfs, state, new Rules(editor.contract())));
+            state.apply(recompared(hdfs, state, new RelationRules(editor.contract())));
         } catch (InvalidEditException | InvalidContractException | ImpossibleStepException e) {
             return Optional.empty();
         }
@@ -150,7 +150,7 @@ public record SeriesRequest(String dataset, String sha256) implements WorkerRequ
                 : Optional.empty();
     }
 
-    private static Change recompared(Hdfs hdfs, DatasetState state, Rules rules)
+    private static Change recompared(Hdfs hdfs, DatasetState state, RelationRules rules)
             throws IOException, ImpossibleStepException {
         List<Step> steps = new ArrayList<>(List.of(new Step.Recompare(Map.of())));
         state.doubted().stream()
@@ -168,7 +168,7 @@ public record SeriesRequest(String dataset, String sha256) implements WorkerRequ
         long rows = counting.stream()
                 .mapToLong(each -> each.rows().sizeAmong(each.version().stored().rows()))
                 .sum();
-        Message result = new StoredVersionRows(hdfs, new Rules(contract))
+        Message result = new StoredVersionRows(hdfs, new RelationRules(contract))
                 .totals(counting).stream()
                         .findFirst()
                         .map(total -> Message.of("draft.series.total")

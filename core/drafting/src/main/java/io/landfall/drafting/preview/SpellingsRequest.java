@@ -12,7 +12,7 @@ import io.landfall.drafting.worker.WorkerRequest;
 import io.landfall.history.comparison.StoredVersionRows;
 import io.landfall.rows.cell.AlikeTexts;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -49,7 +49,7 @@ public record SpellingsRequest(String dataset, String column) implements WorkerR
             throw new NoAnswerException(Message.of("cell.merge.no-text").with("column", contract.titleOf(column)));
         }
         DatasetState state = History.read(hdfs, dataset).state();
-        StoredVersionRows rows = new StoredVersionRows(hdfs, new Rules(contract));
+        StoredVersionRows rows = new StoredVersionRows(hdfs, new RelationRules(contract));
         Map<String, Value> values = new TreeMap<>();
         for (Version version : state.counting()) {
             rows.texts(version, RowSet.ALL.minus(state.ended(version.id())), List.of(column), row -> {

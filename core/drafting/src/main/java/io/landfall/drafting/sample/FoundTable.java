@@ -110,7 +110,7 @@ public record FoundTable(
         Excerpt read = size.isAll() ? NO_END : Excerpt.of(head.body(), size.bytes(), true);
         Grid body = size.isAll() ? head.body() : read.grid();
         Lines lines = TableFinder.lines(body, head.frame(), decisions.marks());
-        Grid rows = TableFinder.without(body, lines);
+        Grid rows = TableFinder.withoutSkipped(body, lines);
         for (SheetHead block : blocks.subList(1, read.isWhole() ? blocks.size() : 1)) {
             rows = rows.followedBy(TableFinder.rows(block.body(), block.frame(), decisions.marks()));
         }
@@ -190,7 +190,7 @@ public record FoundTable(
         Lines lines = TableFinder.lines(body, frame, decisions.marks());
         return new Opened(
                 table.withTotals(body, lines),
-                FilledRows.of(TableFinder.without(body, lines), frame, lines, decisions),
+                FilledRows.of(TableFinder.withoutSkipped(body, lines), frame, lines, decisions),
                 read,
                 lines.groups().size());
     }

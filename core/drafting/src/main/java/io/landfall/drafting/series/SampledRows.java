@@ -10,7 +10,7 @@ import io.landfall.history.check.AuditFolder;
 import io.landfall.history.decision.VersionRows;
 import io.landfall.rows.cell.CorrectedRow;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.RowShape;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -28,13 +28,13 @@ import java.util.stream.IntStream;
 
 /** The rows that a draft has read, for a trial. They have no corrections, marks or damage, and effects count only rows. */
 final class SampledRows implements VersionRows, AuditFolder.Source {
-    private final Rules rules;
+    private final RelationRules rules;
     private final RowShape shape;
     private final Map<String, SeenFile> files;
     private final Map<List<Object>, Shared> compared = new HashMap<>();
 
     /** Takes the files by the ids of their versions. */
-    SampledRows(Rules rules, Map<String, SeenFile> files) {
+    SampledRows(RelationRules rules, Map<String, SeenFile> files) {
         this.rules = rules;
         this.shape = new RowShape(rules);
         this.files = files;

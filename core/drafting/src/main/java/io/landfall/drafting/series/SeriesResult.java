@@ -16,7 +16,7 @@ import io.landfall.history.check.AuditFolder;
 import io.landfall.history.check.SeriesTrial;
 import io.landfall.history.decision.MovedStart;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -39,7 +39,7 @@ final class SeriesResult {
 
     final SeriesCandidate candidate;
     final String yaml;
-    private final Rules rules;
+    private final RelationRules rules;
     private final List<SeenFile> files;
     private final Map<SeenFile, Version> versions = new HashMap<>();
     private final Map<SeenFile, RowSet> counting = new HashMap<>();
@@ -59,7 +59,7 @@ final class SeriesResult {
         this.candidate = candidate;
         this.yaml = yaml;
         this.files = files;
-        this.rules = new Rules(DraftYaml.read(yaml));
+        this.rules = new RelationRules(DraftYaml.read(yaml));
         Map<String, SeenFile> byId = new LinkedHashMap<>();
         this.rows = new SampledRows(rules, byId);
         for (SeenFile file : files) {

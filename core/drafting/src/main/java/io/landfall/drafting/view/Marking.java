@@ -32,7 +32,7 @@ final class Marking {
     private final List<Mark> saved;
     private final List<Mark> marks = new ArrayList<>();
     private final List<Message> problems = new ArrayList<>();
-    private final Map<Pointing, List<String>> made = new HashMap<>();
+    private final Map<Pointing, List<String>> idsOfMarks = new HashMap<>();
 
     Marking(List<Page> pages, Optional<DatasetContract> contract, List<Mark> saved) {
         this.pages = pages;
@@ -60,9 +60,10 @@ final class Marking {
                 kept.add(pointing);
             } else if (!saved.removeIf(mark -> mark.id().equals(pointing.value()))) {
                 derive(kept);
-                kept.removeIf(earlier -> made.getOrDefault(earlier, List.of()).contains(pointing.value()));
+                kept.removeIf(
+                        earlier -> idsOfMarks.getOrDefault(earlier, List.of()).contains(pointing.value()));
             }
-            if (turns(pointing)) {
+            if (changesOrientation(pointing)) {
                 // Their lines and columns were those of another grid.
                 kept.removeIf(earlier -> stage(earlier) > 1 && earlier.sheet().equals(pointing.sheet()));
             }
@@ -71,7 +72,7 @@ final class Marking {
         return problems;
     }
 
-    private static boolean turns(Pointing pointing) {
+    private static boolean changesOrientation(Pointing pointing) {
         return pointing.kind() == Pointing.Kind.TRANSPOSED
                 || (pointing.kind() == Pointing.Kind.UNMARK
                         && pointing.value().startsWith(Mark.Kind.TRANSPOSED.word()));
@@ -103,7 +104,7 @@ final class Marking {
             List<Mark> before = marks();
             try {
                 add(pointing, pointings);
-                made.put(
+                idsOfMarks.put(
                         pointing,
                         marks.stream()
                                 .filter(mark -> !before.contains(mark))
@@ -134,7 +135,7 @@ final class Marking {
     private void add(Pointing pointing, List<Pointing> all) throws IOException {
         Page page = page(pointing);
         TableMarks table = new TableMarks(page, contract, marks);
-        List<Pointing> near = all.stream()
+        List<Pointing> onSheet = all.stream()
                 .filter(other -> other.sheet().equals(pointing.sheet()))
                 .toList();
         switch (pointing.kind()) {
@@ -143,7 +144,7 @@ final class Marking {
             case HEADER ->
                 table.header(
                         pointing.lines(),
-                        near.stream()
+                        onSheet.stream()
                                 .filter(other -> other.kind() == Pointing.Kind.RANGE)
                                 .map(Pointing::columns)
                                 .reduce(List.of(), (earlier, later) -> later));
@@ -157,7 +158,7 @@ final class Marking {
                         .add(
                                 kind(pointing),
                                 pointing,
-                                near.stream()
+                                onSheet.stream()
                                         .filter(other -> isOfLines(other) && other.kind() != pointing.kind())
                                         .flatMap(other -> other.lines().stream())
                                         .collect(Collectors.toSet()));

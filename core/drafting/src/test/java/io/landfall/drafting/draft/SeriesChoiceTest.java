@@ -14,7 +14,7 @@ import io.landfall.drafting.sample.Stated;
 import io.landfall.drafting.sample.Stated.Relation;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.reading.layout.Reading;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ class SeriesChoiceTest implements Questions {
         DatasetContract contract = draft(files);
         SeriesRules series = contract.series().orElseThrow();
         return series.kind() + (series.complete() ? " complete " : " ") + series.date() + " "
-                + new Rules(contract).key();
+                + new RelationRules(contract).key();
     }
 
     private SourceFile[] each(int count, IntFunction<SourceFile> file) {
@@ -346,8 +346,10 @@ class SeriesChoiceTest implements Questions {
 
     @Test
     void proposesAKeyFromItsValues() throws IOException {
-        assertThat(new Rules(draft(months("Docket", n -> "K/" + n))).key()).containsExactly("docket");
-        assertThat(new Rules(draft(months("Docket", n -> "7" + n))).key()).containsExactly("docket");
+        assertThat(new RelationRules(draft(months("Docket", n -> "K/" + n))).key())
+                .containsExactly("docket");
+        assertThat(new RelationRules(draft(months("Docket", n -> "7" + n))).key())
+                .containsExactly("docket");
     }
 
     @Test
@@ -357,7 +359,7 @@ class SeriesChoiceTest implements Questions {
                 n -> "Lane " + n,
                 n -> "P" + n * 173 % 401,
                 n -> "N" + (char) ('a' + n / 26) + (char) ('a' + n % 26))) {
-            assertThat(new Rules(draft(months("Misc", value))).key()).isEmpty();
+            assertThat(new RelationRules(draft(months("Misc", value))).key()).isEmpty();
         }
     }
 
@@ -380,7 +382,7 @@ class SeriesChoiceTest implements Questions {
                 account("giro/2025-09.csv", "09", 1),
                 account("card/2025-08.csv", "08", 2),
                 account("card/2025-09.csv", "09", 2));
-        assertThat(new Rules(contract).key()).containsExactly("ref");
+        assertThat(new RelationRules(contract).key()).containsExactly("ref");
         assertThat(contract.series().orElseThrow().keyScope()).isEqualTo(SeriesRules.KeyScope.SENDER);
     }
 

@@ -13,7 +13,7 @@ import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.history.decision.Links;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class AuditFolder {
     /** A waiting version is known to be missing, and the others were edited or removed by a person. */
     private static final Set<Status> AUDITED = Set.of(Status.ACCEPTED, Status.LEFT_OUT, Status.REPLACED);
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final DatasetState state;
     private final boolean areAnswersProof;
     private final List<Version> versions;
@@ -48,7 +48,7 @@ public final class AuditFolder {
      *
      * @param areAnswersProof false if they were only recommendations
      */
-    public AuditFolder(Rules rules, DatasetState state, boolean areAnswersProof) {
+    public AuditFolder(RelationRules rules, DatasetState state, boolean areAnswersProof) {
         this.rules = rules;
         this.state = state;
         this.areAnswersProof = areAnswersProof;

@@ -17,7 +17,7 @@ import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Check.Kind;
 import io.landfall.contract.reading.Check.State;
 import io.landfall.history.decision.Links;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +35,11 @@ public final class DatasetChecks {
             Set.of(Topic.FOREIGN, Topic.LATE, Topic.UNCOMPARED, Topic.CORRECTED, Topic.CARRYING, Topic.CLOSED);
 
     private final DatasetState state;
-    private final Rules rules;
+    private final RelationRules rules;
 
     public DatasetChecks(DatasetState state, DatasetContract contract) {
         this.state = state;
-        this.rules = new Rules(contract);
+        this.rules = new RelationRules(contract);
     }
 
     /** All checks of a version that counts, given the checks and notes of its ledger entry. */

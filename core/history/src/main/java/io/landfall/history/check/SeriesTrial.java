@@ -10,7 +10,7 @@ import io.landfall.history.decision.Decide;
 import io.landfall.history.decision.ImpossibleStepException;
 import io.landfall.history.decision.Step;
 import io.landfall.history.decision.VersionRows;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public record SeriesTrial(DatasetState state, List<Doubt> doubts) {
             new Change.Cause(Change.Kind.ARRIVAL, "", Instant.EPOCH, "", Message.NONE, 0);
 
     /** Tries versions whose facts are those under the rules. What was decided about them before is ignored. */
-    public static SeriesTrial of(Rules rules, VersionRows rows, List<Version> versions) throws IOException {
+    public static SeriesTrial of(RelationRules rules, VersionRows rows, List<Version> versions) throws IOException {
         Decide decide = new Decide(rules, rows);
         DatasetState state = new DatasetState();
         List<Doubt> doubts = new ArrayList<>();

@@ -19,7 +19,7 @@ import io.landfall.history.decision.ImpossibleStepException;
 import io.landfall.history.decision.Step;
 import io.landfall.reading.date.FileDates;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -34,11 +34,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What decides about a dataset under one contract. */
-public record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
+public record Comparing(RelationRules rules, StoredVersionRows rows, Decide decide) {
     private static final Logger LOG = LoggerFactory.getLogger(Comparing.class);
 
     public static Comparing under(DatasetContract contract, Hdfs hdfs, DatasetState state) {
-        Rules rules = new Rules(contract);
+        RelationRules rules = new RelationRules(contract);
         StoredVersionRows rows = new StoredVersionRows(hdfs, rules);
         rows.know(state.versions());
         return new Comparing(rules, rows, new Decide(rules, rows));
@@ -114,8 +114,8 @@ public record Comparing(Rules rules, StoredVersionRows rows, Decide decide) {
                         .map(column -> List.of(column.name(), column.type(), column.fromName()))
                         .toList(),
                 contract.series(),
-                new Rules(contract).key(),
-                new Rules(contract).is(SeriesRules.Kind.CUMULATIVE),
+                new RelationRules(contract).key(),
+                new RelationRules(contract).is(SeriesRules.Kind.CUMULATIVE),
                 contract.arrival().publish().sameKey(),
                 contract.arrival().duplicates(),
                 contract.fileRules().delivery(),

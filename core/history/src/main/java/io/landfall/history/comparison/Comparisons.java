@@ -8,7 +8,7 @@ import io.landfall.history.comparison.HashJoin.Paired;
 import io.landfall.history.comparison.HashJoin.Side;
 import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.Block;
 import io.landfall.rows.stored.Bounds;
 import io.landfall.rows.stored.Recent;
@@ -213,7 +213,8 @@ final class Comparisons {
         }
         boolean mayRepeat = shape.hasLabels()
                 && (one.facts().span().equals(other.facts().span())
-                        || (shape.labelsIdentify() && Rules.meeting(one, other).isEmpty()));
+                        || (shape.labelsIdentify()
+                                && RelationRules.sharedBoundary(one, other).isEmpty()));
         return mayRepeat || (areDistinct(one, labels) && areDistinct(other, labels));
     }
 

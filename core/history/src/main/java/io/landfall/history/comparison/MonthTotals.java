@@ -8,7 +8,7 @@ import io.landfall.contract.internal.total.Total;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.Block;
 import io.landfall.rows.stored.Cells;
 import io.landfall.rows.stored.ExactSum;
@@ -55,7 +55,7 @@ public final class MonthTotals {
     public MonthTotals(Hdfs hdfs, DatasetContract contract, List<String> further) {
         this.rules = TotalRules.of(contract);
         this.further = further.stream().map(rules::measure).toList();
-        this.shape = new RowShape(new Rules(contract));
+        this.shape = new RowShape(new RelationRules(contract));
         this.blocks = new StoredBlocks(hdfs, shape, Runtime.getRuntime().maxMemory() / 6);
     }
 

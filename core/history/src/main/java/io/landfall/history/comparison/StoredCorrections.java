@@ -14,7 +14,7 @@ import io.landfall.rows.cell.MatchCorrections;
 import io.landfall.rows.hdfs.BlockMissingException;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.hdfs.PinnedContracts;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.Recent;
 import io.landfall.totals.changes.CorrectedCells;
 import java.io.FileNotFoundException;
@@ -33,12 +33,12 @@ final class StoredCorrections {
     private static final int BYTES_PER_ROW = 2_000;
 
     private final Hdfs hdfs;
-    private final Rules rules;
+    private final RelationRules rules;
     private final PinnedContracts contracts;
     private final Map<FileRef, LedgerEntry> arriving = new HashMap<>();
     private final Recent<List<Version.Stored>, List<CorrectedRow>> known;
 
-    StoredCorrections(Hdfs hdfs, Rules rules, long memory) {
+    StoredCorrections(Hdfs hdfs, RelationRules rules, long memory) {
         this.hdfs = hdfs;
         this.rules = rules;
         this.contracts = new PinnedContracts(hdfs);

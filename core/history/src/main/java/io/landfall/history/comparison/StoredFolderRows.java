@@ -6,7 +6,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.history.check.AuditFolder;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.Block;
 import io.landfall.rows.stored.CellType;
 import io.landfall.rows.stored.Cells;
@@ -36,7 +36,7 @@ public final class StoredFolderRows implements AuditFolder.Source {
     private final RowShape shape;
     private final StoredBlocks blocks;
 
-    public StoredFolderRows(Hdfs hdfs, Rules rules) {
+    public StoredFolderRows(Hdfs hdfs, RelationRules rules) {
         this.shape = new RowShape(rules);
         this.blocks = new StoredBlocks(hdfs, shape, Runtime.getRuntime().maxMemory() / HEAP_SHARE / HEAP_SHARE);
     }

@@ -24,7 +24,7 @@ import io.landfall.reading.check.YearToDateItems;
 import io.landfall.rows.cell.CorrectedRow;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.Bounds;
 import io.landfall.rows.stored.Cells;
 import io.landfall.rows.stored.DeliveryColumns;
@@ -67,11 +67,11 @@ public final class StoredVersionRows implements VersionRows {
     private final Search search;
     private final StoredCorrections corrections;
 
-    public StoredVersionRows(Hdfs hdfs, Rules rules) {
+    public StoredVersionRows(Hdfs hdfs, RelationRules rules) {
         this(hdfs, rules, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
     }
 
-    StoredVersionRows(Hdfs hdfs, Rules rules, long memory) {
+    StoredVersionRows(Hdfs hdfs, RelationRules rules, long memory) {
         this.contract = rules.contract();
         this.runTime = Recording.of(contract).map(Recording::time);
         this.shape = new RowShape(rules);

@@ -9,7 +9,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.Doubts.Case;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Compares a version with those that count, and accepts it, lets it wait, or makes it amber. */
 final class Admission {
-    private final Rules rules;
+    private final RelationRules rules;
     private final Displacement displacement;
     private final Succession succession;
     private final Deliveries deliveries;
@@ -35,7 +35,7 @@ final class Admission {
     private final ClosedRows closed;
     private final Answering answering;
 
-    Admission(Rules rules, VersionRows rows, Displacement displacement, Succession succession) {
+    Admission(RelationRules rules, VersionRows rows, Displacement displacement, Succession succession) {
         this.rules = rules;
         this.displacement = displacement;
         this.succession = succession;
@@ -54,15 +54,15 @@ final class Admission {
         if (Links.toReplace(pending, pending.get(id)).isEmpty()) {
             succession.clearPath(pending, pending.get(id));
         }
-        Case open = tryOut(pending, id);
+        Case open = caseOfWaiting(pending, id);
         Optional<Pending> known = answeredUnasked(pending, open, lasting);
         if (known.isPresent()) {
             pending.merge(known.get());
         } else if (open.waits() || closed.areTouched(pending, open.trial())) {
-            doubt(pending, open);
+            updateDoubt(pending, open);
         } else {
             pending.merge(open.trial());
-            Doubts.note(pending, id, open.findings());
+            Doubts.markAmber(pending, id, open.findings());
         }
     }
 
@@ -101,7 +101,7 @@ final class Admission {
                         ? placed
                         : placed.with(placed.decision().to(Status.ACCEPTED, "")));
         losses.addAll(deliveries.replaceByOrder(trial, trial.get(version.id())));
-        Doubts.note(trial, version.id(), losses);
+        Doubts.markAmber(trial, version.id(), losses);
         return new Case(version.id(), trial, corrections.inPlaceOf(pending, trial, version, ending));
     }
 
@@ -178,11 +178,11 @@ final class Admission {
 
     private boolean isOutdated(Version version, Finding finding) {
         Version other = finding.other();
-        return rules.corrects(other, version, finding.rows())
+        return rules.isCorrectedCopy(other, version, finding.rows())
                 || (other.modified().isAfter(version.modified()) && rules.isLater(other, version));
     }
 
-    private Case tryOut(Pending pending, String id) throws IOException {
+    private Case caseOfWaiting(Pending pending, String id) throws IOException {
         List<Version> ordered = Links.toReplace(pending, pending.get(id));
         if (!ordered.isEmpty()) {
             return inPlaceOf(pending, pending.get(id), ordered);
@@ -199,7 +199,7 @@ final class Admission {
             String later = trial.get(id).decision().successor();
             found.forEach(loss ->
                     trial.put(loss.other().with(loss.other().decision().to(Status.OVERWRITTEN, later))));
-            Doubts.note(trial, later, found);
+            Doubts.markAmber(trial, later, found);
             return new Case(id, trial, List.of());
         }
         List<Finding> foreign = overlaps.foreign(pending, pending.get(id)).stream()
@@ -213,7 +213,7 @@ final class Admission {
             boolean isKnown = found.stream()
                     .anyMatch(first -> first.isOfSuccessor()
                             && first.other().id().equals(finding.other().id()));
-            if (!isKnown && !passOn(trial, trial.get(id), finding)) {
+            if (!isKnown && !keepsDoubtAtOther(trial, trial.get(id), finding)) {
                 found.add(finding);
             }
         }
@@ -234,7 +234,7 @@ final class Admission {
     }
 
     /** A file that is amber about a version stays so about its edit. Otherwise the same answer would let the other one win. */
-    private static boolean passOn(Pending trial, Version edit, Finding finding) {
+    private static boolean keepsDoubtAtOther(Pending trial, Version edit, Finding finding) {
         boolean isOpen = finding.weight() == DoubtPolicy.Effect.AMBER
                 && !finding.isOnlyAccepted()
                 && finding.other().decision().doubt().stream()
@@ -243,7 +243,7 @@ final class Admission {
                         .anyMatch(before ->
                                 before.decision().line().equals(edit.decision().line()));
         if (isOpen) {
-            Doubts.note(
+            Doubts.markAmber(
                     trial,
                     finding.other().id(),
                     List.of(Finding.of(finding.topic(), edit, finding.rows(), finding.weight(), Answer.UPDATE)));
@@ -251,14 +251,14 @@ final class Admission {
         return isOpen;
     }
 
-    private List<Finding> compare(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+    private List<Finding> compare(Pending pending, Version version, Predicate<Version> isRelevant) throws IOException {
         Map<String, Finding> found = new LinkedHashMap<>();
         Stream.of(
-                        overlaps.againstNames(pending, version, isNews),
-                        overlaps.inTime(pending, version, isNews),
-                        deliveries.unclear(pending, version, isNews),
-                        repetitions.find(pending, version, isNews),
-                        overlaps.late(pending, version, isNews),
+                        overlaps.correctedCopies(pending, version, isRelevant),
+                        overlaps.inTime(pending, version, isRelevant),
+                        deliveries.unclear(pending, version, isRelevant),
+                        repetitions.find(pending, version, isRelevant),
+                        overlaps.late(pending, version, isRelevant),
                         overlaps.uncompared(pending, version))
                 .flatMap(List::stream)
                 .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
@@ -266,7 +266,7 @@ final class Admission {
     }
 
     /** What speaks against an accepted version now. A pair is doubted at only one of its versions. */
-    private Case standing(Pending pending, String id) throws IOException {
+    private Case caseOfAccepted(Pending pending, String id) throws IOException {
         Version version = pending.get(id);
         List<Finding> found = new ArrayList<>();
         for (Version lost : Succession.doubtedLosses(pending, version)) {
@@ -287,7 +287,7 @@ final class Admission {
         for (Finding finding : repetitions.find(pending, version, other -> false)) {
             Version other = finding.other();
             if (other.modified().isAfter(version.modified()) && !isAbout(version, other)) {
-                Doubts.note(
+                Doubts.markAmber(
                         pending,
                         other.id(),
                         List.of(Finding.of(Topic.REPEATS, version, finding.rows(), finding.weight(), Answer.UPDATE)));
@@ -312,13 +312,13 @@ final class Admission {
         } else if (status == Status.WAITING) {
             admit(pending, id, lasting);
         } else if (status == Status.ACCEPTED) {
-            displacement.catchUp(pending, id);
-            Case open = standing(pending, id);
+            displacement.retryComparisons(pending, id);
+            Case open = caseOfAccepted(pending, id);
             Optional<Pending> known = answeredUnasked(pending, open, lasting);
             if (known.isPresent()) {
                 pending.merge(known.get());
             } else {
-                doubt(pending, open);
+                updateDoubt(pending, open);
             }
         }
     }
@@ -334,20 +334,23 @@ final class Admission {
     }
 
     private void askAgain(Pending pending, String id) throws IOException {
-        Case open = tryOut(pending, id);
+        Case open = caseOfWaiting(pending, id);
         if (open.findings().isEmpty() && !closed.areTouched(pending, open.trial())) {
             Decision decision = pending.get(id).decision();
             Doubt now = doubts.settled(pending, open, decision.doubt().orElseThrow());
             pending.put(pending.get(id).with(decision.doubting(Optional.of(now))));
         } else {
-            doubt(pending, open);
+            updateDoubt(pending, open);
         }
     }
 
-    private void doubt(Pending pending, Case open) throws IOException {
+    private void updateDoubt(Pending pending, Case open) throws IOException {
         Version version = pending.get(open.id());
         pending.put(version.with(version.decision()
-                .doubting(open.findings().isEmpty() ? doubts.late(pending, open) : Optional.of(ask(pending, open)))));
+                .doubting(
+                        open.findings().isEmpty()
+                                ? doubts.aboutClosedPeriod(pending, open)
+                                : Optional.of(ask(pending, open)))));
     }
 
     void reply(Pending pending, Step.Reply reply) throws IOException, ImpossibleStepException {
@@ -362,8 +365,8 @@ final class Admission {
             Sightings.returnToAccepted(pending, version);
             return;
         }
-        displacement.catchUp(pending, id);
-        Case open = waits ? tryOut(pending, id) : standing(pending, id);
+        displacement.retryComparisons(pending, id);
+        Case open = waits ? caseOfWaiting(pending, id) : caseOfAccepted(pending, id);
         Answer answer = reply.answer() == Answer.STORE && !open.findings().isEmpty() && open.topic() == Topic.REPEATS
                 ? Answer.ADD
                 : reply.answer();
@@ -375,7 +378,7 @@ final class Admission {
                 && (!wasShown || ask(pending, open).question().id().equals(reply.question()))) {
             pending.merge(answered(pending, open, answer));
         } else if (wasShown) {
-            doubt(pending, open);
+            updateDoubt(pending, open);
         } else if (waits) {
             admit(pending, id, Map.of());
         } else {
@@ -392,7 +395,7 @@ final class Admission {
     /** Nothing speaks against a waiting version any more. It still waits if its answer has shown another effect. */
     private void acceptAsShown(Pending pending, Case open, Step.Reply reply) throws IOException {
         Version version = pending.get(open.id());
-        Optional<Doubt> late = doubts.late(pending, open);
+        Optional<Doubt> late = doubts.aboutClosedPeriod(pending, open);
         if (late.isPresent()) {
             if (reply.answer() == Answer.STORE && late.get().question().id().equals(reply.question())) {
                 pending.merge(open.trial());
@@ -421,7 +424,7 @@ final class Admission {
             if (relation.loss().isEmpty()) {
                 displacement.set(pending, head.id(), Status.EDITED, version.id());
             } else {
-                Doubts.note(pending, version.id(), List.of(relation.loss().get()));
+                Doubts.markAmber(pending, version.id(), List.of(relation.loss().get()));
             }
         }
     }
@@ -431,13 +434,13 @@ final class Admission {
         if (pending.accepted(id).isEmpty()) {
             return;
         }
-        displacement.catchUp(pending, id);
-        answering.confirm(pending, id, standing(pending, id).findings());
-        doubt(pending, new Case(id, pending.fork(), List.of()));
+        displacement.retryComparisons(pending, id);
+        answering.confirm(pending, id, caseOfAccepted(pending, id).findings());
+        updateDoubt(pending, new Case(id, pending.fork(), List.of()));
     }
 
     /** Gives an accepted version other rows, unless they alter a closed period, or a correction raises a new question. */
-    boolean takesRows(Pending pending, Version version) throws IOException {
+    boolean tryNewRows(Pending pending, Version version) throws IOException {
         Version old = pending.get(version.id());
         Pending trial = pending.fork();
         displacement.put(trial, version);
@@ -462,7 +465,7 @@ final class Admission {
             return false;
         }
         pending.merge(trial);
-        Doubts.note(pending, version.id(), losses);
+        Doubts.markAmber(pending, version.id(), losses);
         return true;
     }
 

@@ -7,7 +7,7 @@ import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.history.decision.Doubts.Case;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,13 +18,13 @@ import java.util.function.Predicate;
 
 /** Carries out an answer to the question about a version. */
 final class Answering {
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
     private final Displacement displacement;
     private final Revival revival;
     private final UnpairedRows unpaired;
 
-    Answering(Rules rules, VersionRows rows, Displacement displacement, Revival revival) {
+    Answering(RelationRules rules, VersionRows rows, Displacement displacement, Revival revival) {
         this.rules = rules;
         this.rows = rows;
         this.displacement = displacement;
@@ -92,7 +92,7 @@ final class Answering {
         Version version = fork.get(open.id());
         fork.put(version.with(version.decision().doubting(Optional.empty())));
         if (version.status() == Status.ACCEPTED) {
-            Doubts.note(fork, open.id(), deferred);
+            Doubts.markAmber(fork, open.id(), deferred);
         }
         return fork;
     }
@@ -153,12 +153,12 @@ final class Answering {
             displacement.set(fork, other.id(), Status.ACCEPTED, "");
         }
         long shared = Math.max(
-                rows.compare(version, other, answer == Answer.UPDATE ? rules.updates() : rules.pairs())
+                rows.compare(version, other, answer == Answer.UPDATE ? rules.updatesBy() : rules.pairsBy())
                         .mine()
                         .size(),
                 rows.compare(version, other, By.VALUES).mine().size());
         // Corrected rows update their original, also if that came second.
-        if (answer == Answer.UPDATE && rules.corrects(other, version, shared)) {
+        if (answer == Answer.UPDATE && rules.isCorrectedCopy(other, version, shared)) {
             displacement.put(fork, Links.add(fork.get(other.id()), fork.get(id), answer, shared));
         } else {
             displacement.put(fork, Links.add(fork.get(id), fork.get(other.id()), answer, shared));
@@ -177,7 +177,7 @@ final class Answering {
                 && !rules.areOfTwoDates(version, other)
                 && Links.between(version, other).isEmpty();
         for (VersionRows.Shared shared : rows.find(
-                version, rules.updates(), other -> fork.accepted(other).filter(wanted), Integer.MAX_VALUE)) {
+                version, rules.updatesBy(), other -> fork.accepted(other).filter(wanted), Integer.MAX_VALUE)) {
             if (shared.theirs().minus(fork.ended(shared.other())).isEmpty()) {
                 fork.put(Links.add(
                         fork.get(id),

@@ -10,7 +10,7 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.history.decision.VersionRows.Selection;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 
 /** Finds what a fork does to the rows of closed periods, exact to the day. Rows without a date are in no period. */
 final class ClosedRows {
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
     private final Effects effects;
     private final TotalRules totals;
 
-    ClosedRows(Rules rules, VersionRows rows) {
+    ClosedRows(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
         this.effects = new Effects(rules, rows);

@@ -10,7 +10,7 @@ import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * so a preview is a change that no one commits.
  */
 public final class Decide {
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
     private final Displacement displacement;
     private final Succession succession;
@@ -38,7 +38,7 @@ public final class Decide {
     private final Effects effects;
     private final ClosedRows closed;
 
-    public Decide(Rules rules, VersionRows rows) {
+    public Decide(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
         this.displacement = new Displacement(rules, rows);
@@ -59,19 +59,19 @@ public final class Decide {
     public record Sighting(FileRef file, String sha256, String variant, String sender, Optional<LocalDateTime> date) {}
 
     /** The versions with a file's bytes that it may repeat. */
-    public static List<Version> repeatable(DatasetState state, Rules rules, FileRef file, String sha256) {
+    public static List<Version> repeatable(DatasetState state, RelationRules rules, FileRef file, String sha256) {
         return Sightings.repeatable(new Pending(state), rules, file, sha256);
     }
 
     /** The version that a file repeats, so that it need not be read. */
-    public static Optional<Version> known(DatasetState state, Rules rules, Sighting seen) {
+    public static Optional<Version> known(DatasetState state, RelationRules rules, Sighting seen) {
         return Sightings.known(new Pending(state), rules, seen);
     }
 
-    /** The next change. Arrivals of one unit should come in the {@linkplain Rules#order order} of their versions. */
+    /** The next change. Arrivals of one unit should come in the {@linkplain RelationRules#order order} of their versions. */
     public Change change(DatasetState state, Change.Cause cause, List<? extends Step> steps)
             throws IOException, ImpossibleStepException {
-        rows.takeAsLost(notAwaited(state, cause, steps));
+        rows.takeAsLost(takenAsLost(state, cause, steps));
         try {
             return decide(state, cause, steps);
         } finally {
@@ -83,7 +83,7 @@ public final class Decide {
      * What comes by itself waits for a missing block, unless it replaces those very rows. What people and the janitor order never
      * waits, or they could not end the wait.
      */
-    private static Predicate<Version.Stored> notAwaited(
+    private static Predicate<Version.Stored> takenAsLost(
             DatasetState state, Change.Cause cause, List<? extends Step> steps) {
         Set<Version.Stored> replaced = new HashSet<>();
         boolean waits = cause.kind() == Change.Kind.ADOPTION;
@@ -115,7 +115,7 @@ public final class Decide {
                 .map(pending::get)
                 .filter(version -> !state.version(version.id()).equals(Optional.of(version)))
                 .toList();
-        List<Change.Rows> single = pending.touched().stream()
+        List<Change.Rows> rowChanges = pending.touched().stream()
                 .filter(id -> !pending.ended(id).equals(state.ended(id))
                         || !pending.lost(id).equals(state.lost(id)))
                 .map(id -> new Change.Rows(
@@ -133,7 +133,7 @@ public final class Decide {
                 versions.stream()
                         .flatMap(version -> state.version(version.id()).stream())
                         .toList(),
-                single,
+                rowChanges,
                 pending.touchedPlaces().stream()
                         .filter(place -> !state.place(place.file().fileId()).equals(Optional.of(place)))
                         .toList(),
@@ -206,7 +206,7 @@ public final class Decide {
         } else if (step instanceof Step.Repeat repeat) {
             sightings.repeat(pending, repeat);
         } else if (step instanceof Step.Reread reread) {
-            sightings.reread(pending, kept(pending, reread.id()), reread.version());
+            sightings.reread(pending, requireKept(pending, reread.id()), reread.version());
         } else if (step instanceof Step.Close close) {
             Sightings.close(pending, close);
         } else if (step instanceof Step.Presence presence) {
@@ -214,7 +214,7 @@ public final class Decide {
         } else if (step instanceof Step.Recompare recompare) {
             recompare(pending, recompare.facts(), cause.kind() == Change.Kind.ADOPTION);
         } else if (step instanceof Step.Review review) {
-            admission.review(pending, kept(pending, review.version()).id(), review.lasting());
+            admission.review(pending, requireKept(pending, review.version()).id(), review.lasting());
         } else {
             intervene(pending, step);
         }
@@ -222,36 +222,37 @@ public final class Decide {
 
     private void intervene(Pending pending, Step step) throws IOException, ImpossibleStepException {
         if (step instanceof Step.Reply reply) {
-            kept(pending, reply.version());
+            requireKept(pending, reply.version());
             admission.reply(pending, reply);
         } else if (step instanceof Step.Ask ask) {
             pending.find(ask.version()).ifPresent(version -> LostCorrections.ask(pending, version));
         } else if (step instanceof Step.Confirm confirm) {
             admission.confirm(pending, confirm.version());
         } else if (step instanceof Step.Replace replace) {
-            interventions.replace(pending, kept(pending, replace.version()), kept(pending, replace.other()));
+            interventions.replace(
+                    pending, requireKept(pending, replace.version()), requireKept(pending, replace.other()));
         } else if (step instanceof Step.Restore restore) {
             Optional<Version> erased = pending.find(restore.version()).filter(old -> old.status() == Status.ERASED);
             if (erased.isPresent()) {
                 pending.put(Links.allowCopy(erased.get()));
             } else {
-                interventions.restore(pending, kept(pending, restore.version()));
+                interventions.restore(pending, requireKept(pending, restore.version()));
             }
         } else if (step instanceof Step.Withdraw withdraw) {
             interventions.withdraw(pending, withdraw.path());
         } else if (step instanceof Step.Return back) {
-            interventions.giveBack(pending, kept(pending, back.version()), back.how());
+            interventions.giveBack(pending, requireKept(pending, back.version()), back.how());
         } else if (step instanceof Step.Undo undo) {
             interventions.undo(pending, undo.change());
         } else if (step instanceof Step.Expire expire) {
             interventions.expire(pending, expire.before());
         } else {
             Step.Erase erase = (Step.Erase) step;
-            interventions.erase(pending, kept(pending, erase.version()), erase.status());
+            interventions.erase(pending, requireKept(pending, erase.version()), erase.status());
         }
     }
 
-    static Version kept(Pending pending, String id) throws ImpossibleStepException {
+    static Version requireKept(Pending pending, String id) throws ImpossibleStepException {
         return pending.find(id)
                 .filter(version -> version.status() != Status.ERASED)
                 .orElseThrow(() -> new ImpossibleStepException(Message.of("doubt.not-kept")));

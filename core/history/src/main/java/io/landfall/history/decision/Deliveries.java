@@ -5,7 +5,7 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.schedule.DeliveryRules;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -20,11 +20,11 @@ import java.util.function.Predicate;
 
 /** The preset {@code landfall.delivery}: of the files of one delivery, the one that was modified last replaces the others. */
 final class Deliveries {
-    private final Rules rules;
+    private final RelationRules rules;
     private final Displacement displacement;
     private final Succession succession;
 
-    Deliveries(Rules rules, Displacement displacement, Succession succession) {
+    Deliveries(RelationRules rules, Displacement displacement, Succession succession) {
         this.rules = rules;
         this.displacement = displacement;
         this.succession = succession;
@@ -45,7 +45,7 @@ final class Deliveries {
                 same.stream().filter(other -> rules.isLater(other, version)).max(rules.order());
         if (later.isPresent()) {
             displacement.set(pending, version.id(), Status.REPLACED, later.get().id());
-            Doubts.note(
+            Doubts.markAmber(
                     pending,
                     later.get().id(),
                     succession.relate(later.get(), version).loss().stream().toList());
@@ -72,9 +72,9 @@ final class Deliveries {
     }
 
     /** The versions that may be of its delivery. */
-    List<Finding> unclear(Pending pending, Version version, Predicate<Version> isNews) {
+    List<Finding> unclear(Pending pending, Version version, Predicate<Version> isRelevant) {
         return related(pending, version).stream()
-                .filter(isNews)
+                .filter(isRelevant)
                 .map(other -> Finding.of(
                         Doubt.Topic.OVERLAP,
                         other,
@@ -93,7 +93,7 @@ final class Deliveries {
         return pending.all(other -> other.status() == Status.ACCEPTED
                 && identity(version, other) != Identity.OTHER
                 && !other.id().equals(version.id())
-                && !Rules.areOfTwoSenders(version, other)
+                && !RelationRules.areOfTwoSenders(version, other)
                 && Links.between(version, other).isEmpty());
     }
 

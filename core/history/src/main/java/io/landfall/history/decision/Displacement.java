@@ -9,7 +9,7 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -23,10 +23,10 @@ import java.util.function.Predicate;
  * alone, so the order of arrival changes nothing, and rows count again when what displaced them is no longer accepted.
  */
 final class Displacement {
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
 
-    Displacement(Rules rules, VersionRows rows) {
+    Displacement(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
     }
@@ -45,7 +45,8 @@ final class Displacement {
         Optional<Version> old = pending.accepted(version.id());
         Set<String> freed = new LinkedHashSet<>();
         if (old.isPresent()) {
-            caused(pending, old.get()).forEach(loss -> freed.add(loss.loser().id()));
+            lossesCausedBy(pending, old.get())
+                    .forEach(loss -> freed.add(loss.loser().id()));
             if (version.status() != Status.ACCEPTED
                     || !version.stored().equals(old.get().stored())) {
                 uncertainLosers(pending, old.get()).forEach(loser -> freed.add(loser.id()));
@@ -66,7 +67,7 @@ final class Displacement {
         }
     }
 
-    /** The versions whose rows one may displace although {@link #caused} has not found it, since either could not be read. */
+    /** The versions whose rows one may displace although {@link #lossesCausedBy} has not found it, since either could not be read. */
     List<Version> uncertainLosers(Pending pending, Version version) {
         if (!rows.isDamaged(version) && rows.unreadable(version).isEmpty()) {
             return List.of();
@@ -90,7 +91,7 @@ final class Displacement {
 
     private void doubtIfDamaged(Pending pending, Version version) {
         if (rows.isDamaged(version)) {
-            Doubts.note(pending, version.id(), List.of(Finding.uncompared(version)));
+            Doubts.markAmber(pending, version.id(), List.of(Finding.uncompared(version)));
         }
     }
 
@@ -104,7 +105,7 @@ final class Displacement {
     }
 
     /** Makes up for the comparisons that the doubt of a version may be about. A doubt has the topic of its first reason only. */
-    void catchUp(Pending pending, String id) throws IOException {
+    void retryComparisons(Pending pending, String id) throws IOException {
         Optional<Version> doubted = pending.accepted(id)
                 .filter(version -> version.decision()
                         .doubt()
@@ -131,17 +132,17 @@ final class Displacement {
         RowSet before = pending.ended(version.id());
         pending.end(version, own);
         List<Version> unread =
-                before.minus(pending.ended(version.id())).isEmpty() ? List.of() : unread(pending, version);
+                before.minus(pending.ended(version.id())).isEmpty() ? List.of() : unreadableRivals(pending, version);
         for (Version other : unread) {
             pending.end(version, own.plus(before));
             pending.put(Links.withoutAcceptance(pending.get(version.id()), other));
-            Doubts.note(pending, version.id(), List.of(Finding.uncompared(other)));
+            Doubts.markAmber(pending, version.id(), List.of(Finding.uncompared(other)));
         }
         return unread.isEmpty();
     }
 
     /** The version itself if it could not be read, or else those that could not and may displace its rows. */
-    private List<Version> unread(Pending pending, Version version) {
+    private List<Version> unreadableRivals(Pending pending, Version version) {
         if (rows.isDamaged(version)) {
             return List.of(version);
         }
@@ -150,18 +151,18 @@ final class Displacement {
                 .filter(other -> pending.counts(other) && rows.isDamaged(other))
                 .filter(other -> (displacesByRow(version, other) && winsRow(other, version))
                         || (rules.isLater(other, version)
-                                && neighbours(pending, version).contains(other)))
+                                && sharingTime(pending, version).contains(other)))
                 .toList();
     }
 
     /** What a version displaces. */
-    List<Loss> caused(Pending pending, Version version) throws IOException {
+    List<Loss> lossesCausedBy(Pending pending, Version version) throws IOException {
         return losses(
                 pending, version, false, loser -> !pending.ended(loser.id()).isEmpty());
     }
 
     /** What displaces a version's rows. */
-    List<Loss> suffered(Pending pending, Version version) throws IOException {
+    List<Loss> lossesOf(Pending pending, Version version) throws IOException {
         return losses(pending, version, true, loser -> false);
     }
 
@@ -174,7 +175,7 @@ final class Displacement {
             Predicate<Version> wanted =
                     other -> displacesByRow(version, other) && (winsRow(version, other) ? losers.test(other) : own);
             for (Shared shared : rows.find(
-                    version, rules.updates(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+                    version, rules.updatesBy(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
                 Version other = pending.get(shared.other());
                 losses.add(
                         winsRow(version, other)
@@ -182,7 +183,7 @@ final class Displacement {
                                 : byRow(pending, other, version, shared.mine()));
             }
         }
-        for (Version other : neighbours(pending, version)) {
+        for (Version other : sharingTime(pending, version)) {
             boolean wins = rules.isLater(version, other);
             if (wins ? losers.test(other) : own) {
                 losses.add(
@@ -223,7 +224,7 @@ final class Displacement {
     }
 
     /** The other accepted versions of its sender that share its time, if the series relates them by that. */
-    List<Version> neighbours(Pending pending, Version version) {
+    List<Version> sharingTime(Pending pending, Version version) {
         if (!rules.displacesByTime() || !standsForItsTime(version)) {
             return List.of();
         }
@@ -251,7 +252,7 @@ final class Displacement {
         if (Links.is(Doubt.Answer.ADD, later, earlier)) {
             // In a complete series the answer was about the first day, unless the two have no row in common.
             boolean isRelated = rules.isComplete()
-                    && !rows.compare(later, earlier, rules.pairs()).mine().isEmpty();
+                    && !rows.compare(later, earlier, rules.pairsBy()).mine().isEmpty();
             return isRelated ? afterFirstDay(later, earlier) : RowSet.NONE;
         }
         boolean updates = Links.is(Doubt.Answer.UPDATE, later, earlier);
@@ -274,7 +275,7 @@ final class Displacement {
 
     /** The first day may be partial, so only its repeated rows end. */
     private RowSet afterFirstDay(Version later, Version earlier) throws IOException {
-        RowSet repeated = rows.compare(later, earlier, rules.pairs()).theirs();
+        RowSet repeated = rows.compare(later, earlier, rules.pairsBy()).theirs();
         Optional<Span> rest = later.facts()
                 .span()
                 .map(span -> new Span(span.first().toLocalDate().plusDays(1).atStartOfDay(), span.last()))

@@ -13,7 +13,7 @@ import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.text.Sha256;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,14 +31,14 @@ import java.util.stream.Stream;
 final class Doubts {
     private static final int MAX_REASONS = 5;
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
     private final Effects effects;
     private final LostCorrections corrections;
     private final ClosedRows closed;
     private final UnpairedRows unpaired;
 
-    Doubts(Rules rules, VersionRows rows) {
+    Doubts(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
         this.effects = new Effects(rules, rows);
@@ -62,7 +62,7 @@ final class Doubts {
         }
 
         /** With the corrections that any of its answers would lose. */
-        Case losing(List<Finding> lost) {
+        Case withLostCorrections(List<Finding> lost) {
             Stream<Finding> others =
                     findings.stream().filter(finding -> lost.isEmpty() || finding.topic() != Topic.CORRECTED);
             return new Case(id, trial, Stream.concat(others, lost.stream()).toList());
@@ -79,7 +79,7 @@ final class Doubts {
                             || !finding.other().sender().equals(trial.get(id).sender()));
         }
 
-        boolean repeatsOtherDate(Rules rules) {
+        boolean repeatsOtherDate(RelationRules rules) {
             return findings.stream()
                     .anyMatch(finding ->
                             finding.topic() == Topic.REPEATS && rules.areOfTwoDates(trial.get(id), finding.other()));
@@ -119,7 +119,7 @@ final class Doubts {
     }
 
     /** Marks an accepted version as amber. The doubt gets its text and answers when all steps of the change are done. */
-    static void note(Pending pending, String id, List<Finding> findings) {
+    static void markAmber(Pending pending, String id, List<Finding> findings) {
         if (!findings.isEmpty()) {
             Version version = pending.get(id);
             Set<String> others =
@@ -163,7 +163,7 @@ final class Doubts {
                 && (recommended != Answer.REFUSE || (advice == Answer.REFUSE && countsElsewhere(pending, open)));
         Pending stored = forks.get(Answer.STORE);
         boolean asksMore = stored != null && stored.get(open.id()).status() == Status.WAITING;
-        Case withLosses = open.losing(corrections.in(pending, forks.values(), open.id()));
+        Case withLosses = open.withLostCorrections(corrections.in(pending, forks.values(), open.id()));
         Message text = text(withLosses, absences(pending, open), doubled, asksMore, moves);
         Doubt doubt = new Doubt(
                 open.topic(),
@@ -178,7 +178,7 @@ final class Doubts {
         Doubt offered = rules.hasSeries() || version.status() != Status.WAITING
                 ? doubt
                 : ReleasedChoices.of(doubt, version, open.findings(), rows);
-        return forFolder(pending, open, LostCorrections.offer(offered, version, withLosses.findings()));
+        return withAdviceOnAbsence(pending, open, LostCorrections.offer(offered, version, withLosses.findings()));
     }
 
     /** Whether a version waits although its content was deleted or overwritten, and no one has ordered it back. It needs a series. */
@@ -218,7 +218,7 @@ final class Doubts {
     }
 
     /** Recommends no content that has left the folder. The answers keep their order, since the question keeps its id. */
-    private Doubt forFolder(Pending pending, Case open, Doubt doubt) throws IOException {
+    private Doubt withAdviceOnAbsence(Pending pending, Case open, Doubt doubt) throws IOException {
         if (hasLeft(pending, pending.get(open.id()))) {
             boolean isRedundant = !open.findings().isEmpty() && countsElsewhere(pending, open);
             return doubt.recommending(Optional.of(Answer.REFUSE).filter(any -> isRedundant));
@@ -234,7 +234,7 @@ final class Doubts {
         Effect effect = effects.of(pending, open.trial());
         List<Message> reasons = new ArrayList<>(absences(pending, open));
         reasons.add(Message.of("doubt.settled"));
-        return forFolder(
+        return withAdviceOnAbsence(
                 pending,
                 open,
                 new Doubt(
@@ -247,14 +247,14 @@ final class Doubts {
     }
 
     /** The question of a waiting version without findings; empty if it alters no closed period. */
-    Optional<Doubt> late(Pending pending, Case open) throws IOException {
+    Optional<Doubt> aboutClosedPeriod(Pending pending, Case open) throws IOException {
         List<Closing.Move> moves = closed.moves(pending, open.trial());
         if (moves.isEmpty()) {
             return Optional.empty();
         }
         Effect effect = effects.of(pending, open.trial());
         Version version = pending.get(open.id());
-        Message question = lateText(pending, version, Closing.Move.inWords(moves));
+        Message question = closedPeriodText(pending, version, Closing.Move.inWords(moves));
         Message text = absences(pending, open).stream()
                 .findFirst()
                 .map(reason ->
@@ -272,10 +272,11 @@ final class Doubts {
                 List.of(),
                 true,
                 List.of(new Doubt.Option(Answer.STORE, effect), new Doubt.Option(Answer.REFUSE, Effect.NONE)));
-        return Optional.of(forFolder(pending, open, unusual.isEmpty() ? doubt : doubt.recommending(Optional.empty())));
+        return Optional.of(
+                withAdviceOnAbsence(pending, open, unusual.isEmpty() ? doubt : doubt.recommending(Optional.empty())));
     }
 
-    private static Message lateText(Pending pending, Version version, Message moves) {
+    private static Message closedPeriodText(Pending pending, Version version, Message moves) {
         if (WaitingCorrections.isCorrection(pending, version)) {
             return Message.of("closing.question.corrected").with("moves", moves);
         }
@@ -301,8 +302,8 @@ final class Doubts {
         RowSet paired = RowSet.NONE;
         for (String id : open.others()) {
             if (!id.equals(open.id()) && pending.accepted(id).isPresent()) {
-                paired = paired.plus(
-                        rows.compare(version, pending.get(id), rules.updates()).mine());
+                paired = paired.plus(rows.compare(version, pending.get(id), rules.updatesBy())
+                        .mine());
             }
         }
         return 2 * paired.sizeAmong(version.stored().rows()) >= version.stored().rows();

@@ -6,7 +6,7 @@ import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.history.decision.VersionRows.Selection;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -21,10 +21,10 @@ import java.util.function.Function;
 
 /** Calculates the effect of what a fork has changed. Questions, previews and commits all get theirs here. */
 final class Effects {
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
 
-    Effects(Rules rules, VersionRows rows) {
+    Effects(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
     }

@@ -4,7 +4,7 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.util.List;
 
 /**
@@ -70,7 +70,7 @@ record Finding(
     }
 
     /** The doubted version seems to be the other one with another date or sender. */
-    static Finding ofSuccessor(Rules rules, Version other, Message text) {
+    static Finding ofSuccessor(RelationRules rules, Version other, Message text) {
         return new Finding(
                 Doubt.Topic.NAME_REUSED,
                 other,
@@ -109,9 +109,9 @@ record Finding(
     }
 
     /** Adds which of the two files is the corrected one, if their names show it. */
-    Finding withRevision(Rules rules, Version version) {
-        boolean isCopy = rules.corrects(version, other, rows);
-        if (!isCopy && !rules.corrects(other, version, rows)) {
+    Finding withRevision(RelationRules rules, Version version) {
+        boolean isCopy = rules.isCorrectedCopy(version, other, rows);
+        if (!isCopy && !rules.isCorrectedCopy(other, version, rows)) {
             return this;
         }
         Message both = isCopy
@@ -173,7 +173,7 @@ record Finding(
      */
     boolean allowsUnasked(Doubt.Answer answer) {
         if (revises
-                && Rules.isUndated(other)
+                && RelationRules.isUndated(other)
                 && answer != Doubt.Answer.ADD
                 && (recommendsNone || answer != recommended)) {
             return false;

@@ -5,8 +5,8 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.rows.series.By;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.series.Revision;
-import io.landfall.rows.series.Rules;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -36,13 +36,13 @@ final class Identities {
     /** In fewer rows, goods may all differ by chance. */
     private static final int MIN_DISTINCT_ROWS = 10;
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
     private final Map<String, Name> names = new HashMap<>();
 
     private record Name(Revision revision, List<String> source, List<String> periods) {}
 
-    Identities(Rules rules, VersionRows rows) {
+    Identities(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
     }
@@ -151,12 +151,12 @@ final class Identities {
 
     /** Paths, series and answers relate some versions already. The files of a log that meet within a second stay unread. */
     private boolean mayRevise(Version version, Version other) {
-        return !Rules.areOfTwoSenders(version, other)
+        return !RelationRules.areOfTwoSenders(version, other)
                 && !(rules.displacesByTime() && version.sender().equals(other.sender()))
                 && !rules.areOfTwoDates(version, other)
                 && !version.path().equals(other.path())
                 && Links.between(version, other).isEmpty()
-                && Rules.meeting(version, other)
+                && RelationRules.sharedBoundary(version, other)
                         .filter(time -> !time.toLocalTime().equals(LocalTime.MIDNIGHT))
                         .isEmpty()
                 && !(rules.areUndated(version, other) && nameTwoPeriods(version, other));
@@ -255,7 +255,7 @@ final class Identities {
 
     /** Where only identities relate two files, their names must be alike. */
     boolean corrects(Version one, Version other, long pairs) {
-        return rules.corrects(one, other, pairs) && Revision.mayHaveOneSource(one, other);
+        return rules.isCorrectedCopy(one, other, pairs) && Revision.mayHaveOneSource(one, other);
     }
 
     static boolean haveOneSource(Version one, Version other) {

@@ -7,7 +7,7 @@ import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.message.Message;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class Interventions {
 
     void replace(Pending pending, Version version, Version other) throws IOException, ImpossibleStepException {
         List<Version> ending = Stream.concat(
-                        inPlaceOf(pending, other).filter(next -> !Rules.areOfTwoSenders(next, other)).stream(),
+                        inPlaceOf(pending, other).filter(next -> !RelationRules.areOfTwoSenders(next, other)).stream(),
                         sameLine(pending, version).stream())
                 .filter(each -> !each.id().equals(version.id()))
                 .toList();
@@ -54,7 +54,7 @@ final class Interventions {
         if (version.status() == Status.REPLACED) {
             inPlaceOf(pending, version).ifPresent(ending::add);
         } else if (version.status() == Status.ACCEPTED) {
-            displacement.suffered(pending, version).forEach(loss -> ending.add(loss.winner()));
+            displacement.lossesOf(pending, version).forEach(loss -> ending.add(loss.winner()));
         }
         if (ending.isEmpty() && version.status() != Status.OVERWRITTEN) {
             displacement.set(pending, version.id(), Status.WAITING, "");
@@ -164,7 +164,7 @@ final class Interventions {
             if (isDecidedAlike(old, after) && isMadeAlike(old, after)) {
                 continue;
             }
-            Version now = Decide.kept(pending, after.id());
+            Version now = Decide.requireKept(pending, after.id());
             if (now.status() != after.status() || !(isMadeAlike(old, after) || isMadeAlike(now, after))) {
                 throw new ImpossibleStepException(Message.of("doubt.changed-since")
                         .with("file", now.name())
@@ -229,7 +229,7 @@ final class Interventions {
                 .toList();
         for (Version version : accepted) {
             displacement
-                    .caused(pending, version)
+                    .lossesCausedBy(pending, version)
                     .forEach(loss -> pending.lose(loss.loser().id(), loss.rows()));
             for (Version loser : displacement.uncertainLosers(pending, version)) {
                 if (!keepEnded(pending, loser)) {
@@ -260,7 +260,7 @@ final class Interventions {
         }
         List<Version> losers = new ArrayList<>();
         if (expected == Status.ACCEPTED) {
-            displacement.caused(pending, version).forEach(loss -> losers.add(loss.loser()));
+            displacement.lossesCausedBy(pending, version).forEach(loss -> losers.add(loss.loser()));
             losers.addAll(displacement.uncertainLosers(pending, version));
         }
         Version erased = version.with(version.decision()

@@ -3,7 +3,7 @@ package io.landfall.history.decision;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -123,7 +123,7 @@ public final class Links {
                 .filter(link -> link.answer() == Doubt.Answer.ADD
                         || (link.answer() == Doubt.Answer.UPDATE
                                 && pending.find(link.line())
-                                        .filter(other -> Rules.areOfTwoSenders(edit, other))
+                                        .filter(other -> RelationRules.areOfTwoSenders(edit, other))
                                         .isEmpty()));
         String line = before.decision().line();
         Stream<Decision.Link> own = edit.decision().links().stream()

@@ -10,7 +10,7 @@ import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.rows.cell.CorrectedRow;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,10 +29,10 @@ public final class LostCorrections {
     private static final int MAX_LINES = 5;
     private static final String UNCORRECTED = "cell.doubt.uncorrected";
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
 
-    LostCorrections(Rules rules, VersionRows rows) {
+    LostCorrections(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
     }
@@ -195,7 +195,7 @@ public final class LostCorrections {
         boolean mayCarry = isSource && !isApartFromReturned(old, version);
         Predicate<CorrectedRow> isCarried = row -> row.canBeCarried() && mayCarry;
         List<CorrectedRow> lost = all.get().stream()
-                .filter(row -> !row.isKept() && rules.keeps(row) && counting.contains(row.number()))
+                .filter(row -> !row.isKept() && rules.keepsCorrection(row) && counting.contains(row.number()))
                 .filter(row -> ending.contains(row.number()) || isCarried.test(row))
                 .toList();
         if (lost.isEmpty()) {

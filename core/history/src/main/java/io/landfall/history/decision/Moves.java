@@ -6,7 +6,7 @@ import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.message.Message;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,11 +29,11 @@ final class Moves {
     /** A scan may see the new name before it sees the old one go. A file that goes later than this was archived. */
     private static final Duration MAX_DELAY = Duration.ofMinutes(10);
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final Displacement displacement;
     private final Succession succession;
 
-    Moves(Rules rules, Displacement displacement, Succession succession) {
+    Moves(RelationRules rules, Displacement displacement, Succession succession) {
         this.succession = succession;
         this.rules = rules;
         this.displacement = displacement;
@@ -149,7 +149,7 @@ final class Moves {
                     displacement.set(pending, old.id(), Status.REPLACED, twin.id());
                     break;
                 }
-                Doubts.note(pending, twin.id(), List.of(moved(twin, old)));
+                Doubts.markAmber(pending, twin.id(), List.of(moved(twin, old)));
             }
         }
         for (Version twin : twins(pending, old)) {
@@ -157,9 +157,9 @@ final class Moves {
                 continue;
             }
             if (mayHaveMoved(pending, twin, pending.get(old.id()))) {
-                Doubts.note(pending, twin.id(), List.of(moved(twin, old)));
+                Doubts.markAmber(pending, twin.id(), List.of(moved(twin, old)));
             } else if (isCertain(twin, old)) {
-                Doubts.note(
+                Doubts.markAmber(
                         pending, twin.id(), leftBehind(pending, twin).stream().toList());
             }
         }

@@ -8,8 +8,8 @@ import io.landfall.contract.internal.policy.DoubtPolicy.Effect;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.VersionRows.Shared;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.series.Revision;
-import io.landfall.rows.series.Rules;
 import java.io.IOException;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 
 /** Finds where a version does not fit its series, or where the series would end rows that are not its sender's. */
 final class Overlaps {
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
     private final Displacement displacement;
     private final Succession succession;
 
-    Overlaps(Rules rules, VersionRows rows, Displacement displacement, Succession succession) {
+    Overlaps(RelationRules rules, VersionRows rows, Displacement displacement, Succession succession) {
         this.rules = rules;
         this.rows = rows;
         this.displacement = displacement;
@@ -36,14 +36,14 @@ final class Overlaps {
     }
 
     /** Compares an accepted version with those that share its time, and that count or are news. */
-    List<Finding> inTime(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+    List<Finding> inTime(Pending pending, Version version, Predicate<Version> isRelevant) throws IOException {
         List<Finding> found = new ArrayList<>();
-        for (Version other : displacement.neighbours(pending, version)) {
+        for (Version other : displacement.sharingTime(pending, version)) {
             boolean bothCount = pending.counts(version) && pending.counts(other);
             if (!version.stored().file().wasCollected()
-                    && (bothCount || isNews.test(other))
+                    && (bothCount || isRelevant.test(other))
                     && Links.between(version, other).isEmpty()) {
-                misfit(pending, version, other, bothCount)
+                answerToConflict(pending, version, other, bothCount)
                         .map(answer ->
                                 Finding.of(Topic.OVERLAP, other, other.stored().rows(), Effect.QUESTION, answer))
                         .map(finding -> finding.recommended() == Answer.UPDATE && isNextExport(version, other)
@@ -66,7 +66,7 @@ final class Overlaps {
     private Stream<Version> withDisplaced(Pending pending, Version version) {
         return Stream.concat(
                 Stream.of(version),
-                displacement.neighbours(pending, version).stream()
+                displacement.sharingTime(pending, version).stream()
                         .filter(old -> !pending.counts(old)
                                 && rules.isLater(version, old)
                                 && version.spans(old, Span::covers).orElse(false)));
@@ -85,14 +85,14 @@ final class Overlaps {
     }
 
     /** The versions of the same day with which the series would let an original count in place of its corrected copy. */
-    List<Finding> againstNames(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+    List<Finding> correctedCopies(Pending pending, Version version, Predicate<Version> isRelevant) throws IOException {
         List<Finding> found = new ArrayList<>();
         for (Version other : rivals(pending, version)) {
             boolean wins = rules.isLater(version, other);
             Version winner = wins ? version : other;
             Version loser = wins ? other : version;
             if (rules.day(version).equals(rules.day(other))
-                    && isNews.test(other)
+                    && isRelevant.test(other)
                     && Links.between(version, other).isEmpty()
                     && Revision.corrects(loser, winner)) {
                 long kept = succession.kept(loser, winner);
@@ -111,12 +111,12 @@ final class Overlaps {
         if (!rules.is(SeriesRules.Kind.OVERLAPPING)
                 || rules.isComplete()
                 || version.stored().file().wasCollected()) {
-            return displacement.neighbours(pending, version);
+            return displacement.sharingTime(pending, version);
         }
         Set<String> ids = new TreeSet<>(pending.touched());
         if (!pending.ended(version.id()).isEmpty()) {
             displacement
-                    .suffered(pending, version)
+                    .lossesOf(pending, version)
                     .forEach(loss -> ids.add(loss.winner().id()));
         }
         ids.remove(version.id());
@@ -124,7 +124,7 @@ final class Overlaps {
     }
 
     /** The recommended answer, if the two need one. */
-    private Optional<Answer> misfit(Pending pending, Version version, Version other, boolean bothCount)
+    private Optional<Answer> answerToConflict(Pending pending, Version version, Version other, boolean bothCount)
             throws IOException {
         Version later = rules.isLater(version, other) ? version : other;
         Version earlier = rules.isLater(version, other) ? other : version;
@@ -133,11 +133,11 @@ final class Overlaps {
                 && (rules.isForm() || rules.contract().senders().all().size() > 1)
                 && !version.path().equals(other.path())
                 && !bothCount
-                && 2 * rows.compare(later, earlier, rules.pairs()).equal().size() <= had) {
+                && 2 * rows.compare(later, earlier, rules.pairsBy()).equal().size() <= had) {
             return Optional.of(Answer.ADD); // they may be of two senders
         }
         if (rules.is(SeriesRules.Kind.SNAPSHOTS)) {
-            return otherItems(later, earlier, later.id().equals(version.id()));
+            return answerForSnapshots(later, earlier, later.id().equals(version.id()));
         }
         if (later.facts().span().isEmpty()) {
             return Succession.isClearlyFewer(later.stored().rows(), had)
@@ -146,13 +146,13 @@ final class Overlaps {
         }
         Span span = later.facts().span().get();
         Span before = earlier.facts().span().orElseThrow();
-        if (rules.isComplete() && emptiesMost(later, earlier, span, before)) {
+        if (rules.isComplete() && removesTooMany(later, earlier, span, before)) {
             return Optional.of(Answer.REFUSE);
         }
         boolean asks;
         if (rules.isComplete()) {
             asks = bothCount && rules.key().isEmpty() && differOnFirstDay(pending, later, earlier, span);
-            if (asks && onlyMeet(later, earlier, span, before)) {
+            if (asks && shareOnlyADay(later, earlier, span, before)) {
                 return Optional.of(Answer.ADD);
             }
         } else if (bothCount && hasMovedStart(pending, later, earlier)) {
@@ -177,13 +177,13 @@ final class Overlaps {
     }
 
     /** A month that runs past midnight shares a day with the next one, and no row. An update would only remove rows. */
-    private boolean onlyMeet(Version later, Version earlier, Span span, Span before) throws IOException {
+    private boolean shareOnlyADay(Version later, Version earlier, Span span, Span before) throws IOException {
         return before.last().toLocalDate().equals(span.first().toLocalDate())
-                && rows.compare(later, earlier, rules.updates()).mine().isEmpty();
+                && rows.compare(later, earlier, rules.updatesBy()).mine().isEmpty();
     }
 
     /** One mistyped date widens a span over days that the file is not about. */
-    private boolean emptiesMost(Version later, Version earlier, Span span, Span before) throws IOException {
+    private boolean removesTooMany(Version later, Version earlier, Span span, Span before) throws IOException {
         long removed = rows.within(earlier, span)
                 .minus(rows.within(earlier, new Span(span.first(), span.first()).wholeDays()))
                 .size();
@@ -191,7 +191,7 @@ final class Overlaps {
     }
 
     /** Without a key an update recognises no item that a file lists twice. */
-    private Optional<Answer> otherItems(Version later, Version earlier, boolean asksLater) throws IOException {
+    private Optional<Answer> answerForSnapshots(Version later, Version earlier, boolean asksLater) throws IOException {
         long kept = succession.kept(later, earlier);
         if (!Succession.isClearlyFewer(kept, earlier.stored().rows())) {
             return Optional.empty();
@@ -201,7 +201,7 @@ final class Overlaps {
         }
         if (!rules.key().isEmpty()
                 || kept
-                        == rows.compare(later, earlier, rules.updates())
+                        == rows.compare(later, earlier, rules.updatesBy())
                                 .theirs()
                                 .size()) {
             return Optional.of(Answer.UPDATE);
@@ -215,12 +215,12 @@ final class Overlaps {
         return !rows.within(earlier, day).minus(pending.ended(earlier.id())).isEmpty()
                 && !rows.within(later, day)
                         .minus(pending.ended(later.id()))
-                        .minus(rows.compare(later, earlier, rules.pairs()).mine())
+                        .minus(rows.compare(later, earlier, rules.pairsBy()).mine())
                         .isEmpty();
     }
 
     /** The later versions against which differing rows of a version lose, or equal ones that then count for another sender. */
-    List<Finding> late(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+    List<Finding> late(Pending pending, Version version, Predicate<Version> isRelevant) throws IOException {
         if (!rules.is(SeriesRules.Kind.OVERLAPPING)
                 || rules.key().isEmpty()
                 || version.stored().file().wasCollected()
@@ -229,18 +229,18 @@ final class Overlaps {
         }
         Predicate<Version> wanted = other -> rules.isLater(other, version)
                 && displacement.byKey(version, other)
-                && isNews.test(other)
+                && isRelevant.test(other)
                 && (!rules.isComplete() || !other.sender().equals(version.sender()));
         List<Finding> found = new ArrayList<>();
         for (Shared shared :
-                rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+                rows.find(version, rules.pairsBy(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
             long differing = shared.mine().minus(shared.equal()).size();
             Version other = pending.get(shared.other());
             long keys = shared.mine().size();
             if (differing > 0 && !Links.accepts(version, other, differing)) {
                 found.add(Finding.of(Topic.LATE, other, differing, Effect.AMBER, Answer.STORE));
             } else if (differing == 0
-                    && Rules.areOfTwoSenders(version, other)
+                    && RelationRules.areOfTwoSenders(version, other)
                     && !Links.accepts(version, other, keys)
                     && !Links.accepts(other, version, keys)) {
                 Message text =
@@ -293,7 +293,7 @@ final class Overlaps {
                     Answer.REFUSE,
                     Message.of("doubt.marks").with("rows", marked)));
         }
-        if (rules.guardsKeys()
+        if (rules.keysSpanSenders()
                 && (isBySender || rules.hasSeries())
                 && !version.stored().file().wasCollected()) {
             Predicate<Version> wanted = other -> !other.sender().equals(version.sender())
@@ -303,8 +303,8 @@ final class Overlaps {
                                     && rules.keyWins(version, other)
                                     && pending.counts(other)
                             : !other.path().equals(version.path()));
-            for (Shared shared :
-                    rows.find(version, rules.pairs(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
+            for (Shared shared : rows.find(
+                    version, rules.pairsBy(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
                 found.add(Finding.of(
                         Topic.FOREIGN,
                         pending.get(shared.other()),

@@ -2,7 +2,7 @@ package io.landfall.history.decision;
 
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +25,7 @@ final class ReleasedOverwrites {
     private static final Set<Status> ONCE_ACCEPTED =
             Set.of(Status.ACCEPTED, Status.EDITED, Status.OVERWRITTEN, Status.REPLACED);
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
     private final Succession succession;
     private final Pending pending;
@@ -34,7 +34,7 @@ final class ReleasedOverwrites {
     /** For versions of the path that is being searched: the ids of the smaller ones that resemble each. */
     private final Map<String, Set<String>> resembling = new HashMap<>();
 
-    ReleasedOverwrites(Rules rules, VersionRows rows, Succession succession, Pending pending) {
+    ReleasedOverwrites(RelationRules rules, VersionRows rows, Succession succession, Pending pending) {
         this.rules = rules;
         this.rows = rows;
         this.succession = succession;
@@ -61,7 +61,7 @@ final class ReleasedOverwrites {
         if (loss.isPresent()) {
             Status status = ended.status() == Status.EDITED ? Status.OVERWRITTEN : Status.REPLACED;
             pending.put(ended.with(ended.decision().to(status, counting)));
-            Doubts.note(pending, counting, List.of(loss.get()));
+            Doubts.markAmber(pending, counting, List.of(loss.get()));
         }
     }
 
@@ -145,7 +145,7 @@ final class ReleasedOverwrites {
     private List<String> sharingKeys(Version version, List<Version> candidates) throws IOException {
         Map<String, Version> byId = new HashMap<>();
         candidates.forEach(each -> byId.put(each.id(), each));
-        return rows.find(version, rules.pairs(), id -> Optional.ofNullable(byId.get(id)), Integer.MAX_VALUE).stream()
+        return rows.find(version, rules.pairsBy(), id -> Optional.ofNullable(byId.get(id)), Integer.MAX_VALUE).stream()
                 .sorted(Comparator.comparingDouble(shared -> -part(version, shared)))
                 .limit(ALWAYS_COMPARED)
                 .map(VersionRows.Shared::other)

@@ -6,7 +6,7 @@ import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -17,10 +17,10 @@ import java.util.Optional;
 final class RepetitionAdvice {
     private static final int DAYS_OF_MONTH = 28;
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
 
-    RepetitionAdvice(Rules rules, VersionRows rows) {
+    RepetitionAdvice(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
     }
@@ -38,16 +38,16 @@ final class RepetitionAdvice {
                     : Answer.ADD;
         }
         Optional<Span> span = version.facts().span();
-        boolean isApart = Rules.areOfTwoSenders(version, other)
+        boolean isApart = RelationRules.areOfTwoSenders(version, other)
                 || span.flatMap(own -> other.facts().span().filter(old -> !old.overlaps(own)))
                         .isPresent();
         if (isApart && shared.equal().isEmpty() && shared.mine().size() > 1) {
             return Answer.ADD;
         }
-        if (rules.corrects(version, other, shared.mine().size())) {
+        if (rules.isCorrectedCopy(version, other, shared.mine().size())) {
             return standsFor(version, other, shared.theirs()) ? Answer.REPLACE : Answer.UPDATE;
         }
-        if (rules.corrects(other, version, shared.mine().size())) {
+        if (rules.isCorrectedCopy(other, version, shared.mine().size())) {
             return standsFor(other, version, shared.mine()) ? Answer.REFUSE : Answer.UPDATE;
         }
         boolean isWithin = span.flatMap(own -> other.facts().span().filter(old -> !old.covers(own)))
@@ -55,7 +55,7 @@ final class RepetitionAdvice {
         boolean isOutdated = version.modified().isBefore(other.modified())
                 && isWithin
                 && 2 * shared.mine().size() > version.stored().rows();
-        if (Rules.areOfTwoSenders(version, other)
+        if (RelationRules.areOfTwoSenders(version, other)
                 || shared.equal().size() == version.stored().rows()
                 || isOutdated) {
             return Answer.REFUSE;
@@ -66,7 +66,7 @@ final class RepetitionAdvice {
     /** Rents are equal month after month. Sales are not, as a third file of the sender shows, so an equal month was saved by mistake. */
     private boolean recursMonthly(Pending pending, Version version, Version other) throws IOException {
         if (version.facts().date().isEmpty()
-                || Rules.areOfTwoSenders(version, other)
+                || RelationRules.areOfTwoSenders(version, other)
                 || Math.abs(ChronoUnit.DAYS.between(rules.day(version), rules.day(other))) < DAYS_OF_MONTH) {
             return false;
         }

@@ -9,8 +9,8 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.rows.series.By;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.series.Revision;
-import io.landfall.rows.series.Rules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +31,13 @@ final class Repetitions {
     /** A list that is so many times longer than another may have its rows by chance. */
     private static final int MIN_RATIO_OF_CHANCE = 10;
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
     private final UnpairedRows unpaired;
     private final Identities identities;
     private final RepetitionAdvice advice;
 
-    Repetitions(Rules rules, VersionRows rows) {
+    Repetitions(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
         this.unpaired = new UnpairedRows(rules, rows);
@@ -48,16 +48,16 @@ final class Repetitions {
     /**
      * The findings, one for each other version.
      *
-     * @param isNews whether a mere resemblance to a version is worth a remark
+     * @param isRelevant whether a mere resemblance to a version is worth a remark
      */
-    List<Finding> find(Pending pending, Version version, Predicate<Version> isNews) throws IOException {
+    List<Finding> find(Pending pending, Version version, Predicate<Version> isRelevant) throws IOException {
         if (!rules.asksAboutRepeats(version.stored().file())) {
             return List.of();
         }
         Function<String, Optional<Version>> others = id -> pending.accepted(id)
                 .filter(other -> pending.counts(other)
                         || isUpdated(version, other)
-                        || (!rules.hasSeries() && isNews.test(other)))
+                        || (!rules.hasSeries() && isRelevant.test(other)))
                 .filter(other -> !id.equals(version.id())
                         && !rules.areTwoForms(version, other)
                         && (!rules.hasReadings() || mayBeOneRecording(version, other))
@@ -67,21 +67,22 @@ final class Repetitions {
                 byKey(pending, version, id -> others.apply(id).filter(other -> rules.shareKeys(version, other)));
         // For 1.1 a file counted even if others had displaced all its rows.
         boolean isOneFile = !rules.hasSeries()
-                && withMostKeys(pending, version, byKey) == 1
-                && withMostKeys(pending, version, rows.find(version, By.KEY, pending::accepted, PROBED_FILES)) <= 1;
+                && countWithMostKeys(pending, version, byKey) == 1
+                && countWithMostKeys(pending, version, rows.find(version, By.KEY, pending::accepted, PROBED_FILES))
+                        <= 1;
         Map<String, Finding> found = new TreeMap<>();
         for (Shared shared : byKey) {
             Version other = pending.get(shared.other());
             boolean isOwn = version.sender().isEmpty() || version.sender().equals(other.sender());
             boolean resembles = isMost(isOneFile && isOwn ? shared.mine() : shared.equal(), version, other);
-            Optional<Finding> finding = judge(pending, version, shared, resembles && isNews.test(other));
+            Optional<Finding> finding = findingFor(pending, version, shared, resembles && isRelevant.test(other));
             if (finding.isPresent()) {
-                found.put(other.id(), weighKey(version, shared, finding.get()).withRevision(rules, version));
+                found.put(other.id(), checkKey(version, shared, finding.get()).withRevision(rules, version));
             }
         }
         if (rules.key().isEmpty() || rules.keyIsPerSender() || (!rules.hasSeries() && byKey.isEmpty())) {
             for (Shared shared : rows.find(version, By.VALUES, others, Integer.MAX_VALUE)) {
-                byValues(pending, version, shared, isNews)
+                byValues(pending, version, shared, isRelevant)
                         .ifPresent(finding -> found.putIfAbsent(shared.other(), finding));
             }
         }
@@ -89,12 +90,12 @@ final class Repetitions {
             // Without a series, only equal rows let a file wait.
             found.merge(finding.other().id(), finding, (equal, revised) -> rules.hasSeries() ? revised : equal);
         }
-        beyondUpdates(pending, version, isNews)
+        beyondUpdates(pending, version, isRelevant)
                 .forEach(finding -> found.putIfAbsent(finding.other().id(), finding));
         List<Finding> all = List.copyOf(found.values());
         return all.stream().allMatch(finding -> isChance(pending, version, finding, all.size() > 1))
                 ? all.stream().map(Finding::byChance).toList()
-                : aboutOriginal(version, all);
+                : onlyAboutOriginal(version, all);
     }
 
     /**
@@ -116,16 +117,16 @@ final class Repetitions {
     }
 
     /** A corrected copy may equal another month. The answer that replaces its original must not end that month. */
-    private List<Finding> aboutOriginal(Version version, List<Finding> all) {
-        List<Finding> months = all.stream()
+    private List<Finding> onlyAboutOriginal(Version version, List<Finding> all) {
+        List<Finding> ofOtherDates = all.stream()
                 .filter(finding -> rules.areOfTwoDates(version, finding.other()))
                 .toList();
         List<Finding> own =
-                all.stream().filter(finding -> !months.contains(finding)).toList();
+                all.stream().filter(finding -> !ofOtherDates.contains(finding)).toList();
         return own.stream().anyMatch(finding -> identities.corrects(version, finding.other(), finding.rows()))
                 ? own.stream()
-                        .map(finding -> months.stream()
-                                .filter(month -> month.recommended() != Answer.ADD)
+                        .map(finding -> ofOtherDates.stream()
+                                .filter(dated -> dated.recommended() != Answer.ADD)
                                 .findFirst()
                                 .map(finding::despite)
                                 .orElse(finding))
@@ -134,7 +135,7 @@ final class Repetitions {
     }
 
     private static boolean mayBeOneRecording(Version version, Version other) {
-        return !Rules.areOfTwoSenders(version, other)
+        return !RelationRules.areOfTwoSenders(version, other)
                 && version.facts()
                         .recorded()
                         .flatMap(own -> other.facts().recorded().map(own::overlaps))
@@ -143,7 +144,7 @@ final class Repetitions {
     }
 
     /** Keys that the rows contradict identify nothing. Both files count if neither their rows nor their names are alike. */
-    private Finding weighKey(Version version, Shared shared, Finding finding) throws IOException {
+    private Finding checkKey(Version version, Shared shared, Finding finding) throws IOException {
         Version other = finding.other();
         if (finding.recommended() == Answer.ADD
                 || identities.areNamedAsRevision(version, other, finding.rows())
@@ -151,13 +152,13 @@ final class Repetitions {
             return finding;
         }
         boolean isOwn = shared.equal().isEmpty()
-                && (Rules.areOfTwoSenders(version, other) || !Identities.haveOneSource(version, other))
+                && (RelationRules.areOfTwoSenders(version, other) || !Identities.haveOneSource(version, other))
                 && !identities.areAlike(version, other);
         Finding both = finding.contradictingKey();
         return isOwn ? both : both.withoutRecommendation();
     }
 
-    private Optional<Finding> byValues(Pending pending, Version version, Shared shared, Predicate<Version> isNews)
+    private Optional<Finding> byValues(Pending pending, Version version, Shared shared, Predicate<Version> isRelevant)
             throws IOException {
         Version other = pending.get(shared.other());
         long count = shared.mine().size();
@@ -167,14 +168,14 @@ final class Repetitions {
         boolean countsTime = version.facts().recorded().isPresent();
         boolean repeats = rules.hasReadings()
                 ? (shared.dated() || countsTime) && 2 * count > possible
-                : isMost || (shared.dated() && !Rules.areOfTwoSenders(version, other));
+                : isMost || (shared.dated() && !RelationRules.areOfTwoSenders(version, other));
         if (!repeats || arePricesOfTwoSenders(version, other) || isOtherPeriod(version, other, shared)) {
             return Optional.empty();
         }
         boolean isUnclear = Succession.isClearlyFewer(count, possible)
                 || (count < Math.min(version.stored().rows(), other.stored().rows())
                         && (countsTime || identities.mayBeOfTwoPeriods(version, other)));
-        return judge(pending, version, shared, isMost && isNews.test(other))
+        return findingFor(pending, version, shared, isMost && isRelevant.test(other))
                 .map(finding -> finding.withRevision(rules, version))
                 .map(finding -> isUnclear && !identities.areNamedAsRevision(version, other, count)
                         ? finding.withoutRecommendation()
@@ -184,7 +185,7 @@ final class Repetitions {
     /** Two shops may have the very same prices, and no total suffers if one list is a copy after all. */
     private boolean arePricesOfTwoSenders(Version version, Version other) {
         return rules.is(SeriesRules.Kind.SNAPSHOTS)
-                && Rules.areOfTwoSenders(version, other)
+                && RelationRules.areOfTwoSenders(version, other)
                 && rules.contract().overview().sums().isEmpty()
                 && !OverviewColumns.numbers(rules.contract().columns()).isEmpty();
     }
@@ -206,7 +207,7 @@ final class Repetitions {
             }
             boolean isClear = identities.areNamedAsRevision(version, other, pairs)
                     || (2 * equal >= pairs && !identities.mayBeOfTwoPeriods(version, other));
-            judge(pending, version, shared, false)
+            findingFor(pending, version, shared, false)
                     .map(finding -> finding.revising(equal).withRevision(rules, version))
                     .ifPresent(finding -> {
                         all.add(isClear ? finding : finding.withoutRecommendation());
@@ -229,7 +230,7 @@ final class Repetitions {
     }
 
     /** What an answer "update" did not concern: edits of updated rows, and without a key further pairs, and rows without a pair. */
-    private List<Finding> beyondUpdates(Pending pending, Version version, Predicate<Version> isNews)
+    private List<Finding> beyondUpdates(Pending pending, Version version, Predicate<Version> isRelevant)
             throws IOException {
         if (version.decision().links().isEmpty()
                 && !pending.mayBeLinked(version.decision().line())) {
@@ -238,14 +239,14 @@ final class Repetitions {
         List<Finding> found = new ArrayList<>();
         for (Version other : pending.all(each -> each.status() == Status.ACCEPTED && isUpdated(version, each))) {
             if (rules.key().isEmpty()) {
-                Shared shared = rows.compare(version, other, rules.updates());
-                if (isNews.test(other)
+                Shared shared = rows.compare(version, other, rules.updatesBy());
+                if (isRelevant.test(other)
                         || !Links.leaveRows(version, other, shared.mine().size())) {
-                    judge(pending, version, shared, false)
+                    findingFor(pending, version, shared, false)
                             .ifPresent(finding -> found.add(finding.withRevision(rules, version)));
                 }
             }
-            if (isNews.test(other)) {
+            if (isRelevant.test(other)) {
                 hiddenEdit(pending, version, other).ifPresent(found::add);
             }
             if (unpaired.areOpen(pending, version, other)) {
@@ -264,19 +265,19 @@ final class Repetitions {
         if (before.isEmpty() || !rules.is(SeriesRules.Kind.ADDITIONS) || !Links.outranks(other, edit)) {
             return Optional.empty();
         }
-        Shared shared = rows.compare(edit, other, rules.updates());
+        Shared shared = rows.compare(edit, other, rules.updatesBy());
         RowSet differing = shared.mine().minus(shared.equal());
         long edited = differing
                 .minus(rows.compare(edit, before.get(), By.VALUES).mine())
                 .size();
         boolean isSafe = edited == differing.size()
-                && !rules.corrects(other, edit, shared.mine().size());
+                && !rules.isCorrectedCopy(other, edit, shared.mine().size());
         return Optional.of(Finding.hiddenEdit(other, edited, rules.policy().ofConflict()))
                 .filter(any -> edited > 0)
                 .map(finding -> isSafe ? finding : finding.withoutRecommendation());
     }
 
-    private static long withMostKeys(Pending pending, Version version, List<Shared> others) {
+    private static long countWithMostKeys(Pending pending, Version version, List<Shared> others) {
         return others.stream()
                 .filter(shared -> isMost(shared.mine(), version, pending.get(shared.other())))
                 .count();
@@ -316,7 +317,7 @@ final class Repetitions {
         return false;
     }
 
-    private Optional<Finding> judge(Pending pending, Version version, Shared shared, boolean resembles)
+    private Optional<Finding> findingFor(Pending pending, Version version, Shared shared, boolean resembles)
             throws IOException {
         Version other = pending.get(shared.other());
         long count = shared.mine().size();

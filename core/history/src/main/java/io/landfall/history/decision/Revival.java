@@ -3,7 +3,7 @@ package io.landfall.history.decision;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ final class Revival {
     private final Succession succession;
     private final Deliveries deliveries;
 
-    Revival(Rules rules, Displacement displacement, Succession succession) {
+    Revival(RelationRules rules, Displacement displacement, Succession succession) {
         this.displacement = displacement;
         this.succession = succession;
         this.deliveries = new Deliveries(rules, displacement, succession);
@@ -58,7 +58,7 @@ final class Revival {
                     .filter(other -> areOneFile(other, before))
                     .map(Version::id)
                     .collect(Collectors.toSet());
-            Doubts.note(pending, before.id(), deliveries.replace(pending, pending.get(before.id()), spared));
+            Doubts.markAmber(pending, before.id(), deliveries.replace(pending, pending.get(before.id()), spared));
         }
     }
 
@@ -95,7 +95,7 @@ final class Revival {
             String id = counting.get().id();
             Decision overwritten = lost.decision().to(Status.OVERWRITTEN, id);
             pending.put(lost.with(overwritten.linked(edit.decision().line(), overwritten.links())));
-            Doubts.note(
+            Doubts.markAmber(
                     pending,
                     id,
                     succession.relate(counting.get(), lost).loss().stream().toList());
@@ -114,7 +114,7 @@ final class Revival {
                 wasOverwritten && !Interventions.inPlaceOf(pending, before).equals(counting);
         if (now.status() == Status.OVERWRITTEN || isPassedOn) {
             pending.put(now.with(now.decision().to(now.status(), id)));
-            Doubts.note(
+            Doubts.markAmber(
                     pending,
                     id,
                     succession.relate(counting.get(), now).loss().stream().toList());

@@ -6,7 +6,7 @@ import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 
 /** What happens in the folder: new contents, known bytes, renames, and files that leave. */
 final class Sightings {
-    private final Rules rules;
+    private final RelationRules rules;
     private final Displacement displacement;
     private final Admission admission;
     private final Succession succession;
     private final Moves moves;
 
-    Sightings(Rules rules, Displacement displacement, Admission admission, Succession succession) {
+    Sightings(RelationRules rules, Displacement displacement, Admission admission, Succession succession) {
         this.succession = succession;
         this.moves = new Moves(rules, displacement, succession);
         this.rules = rules;
@@ -31,7 +31,7 @@ final class Sightings {
         this.admission = admission;
     }
 
-    static Optional<Version> known(Pending pending, Rules rules, Decide.Sighting seen) {
+    static Optional<Version> known(Pending pending, RelationRules rules, Decide.Sighting seen) {
         List<Version> candidates = repeatable(pending, rules, seen.file(), seen.sha256());
         if (candidates.isEmpty()) {
             return Optional.empty();
@@ -39,8 +39,8 @@ final class Sightings {
         return candidates.stream()
                 .filter(version -> !Links.allowsCopy(version))
                 .filter(version -> isSame(pending, rules, seen, version))
-                .max(Comparator.comparing(
-                                (Version version) -> holds(pending, seen.file().fileId(), version))
+                .max(Comparator.comparing((Version version) ->
+                                pathHolds(pending, seen.file().fileId(), version))
                         .thenComparing(version -> version.status() == Status.ACCEPTED)
                         .thenComparing(
                                 version -> version.path().equals(seen.file().fileId()))
@@ -48,7 +48,7 @@ final class Sightings {
                         .thenComparing(version -> version.stored().sealedAt()));
     }
 
-    static List<Version> repeatable(Pending pending, Rules rules, FileRef file, String sha256) {
+    static List<Version> repeatable(Pending pending, RelationRules rules, FileRef file, String sha256) {
         List<Version> expired = pending.expiredWithBytes(sha256);
         List<Version> kept = keptWith(pending, rules, file, sha256);
         return expired.isEmpty()
@@ -57,7 +57,7 @@ final class Sightings {
     }
 
     /** Where copies count, any number of versions may have these bytes, and only those of the file's path matter. */
-    private static List<Version> keptWith(Pending pending, Rules rules, FileRef file, String sha256) {
+    private static List<Version> keptWith(Pending pending, RelationRules rules, FileRef file, String sha256) {
         if (rules.skipsCopies()) {
             return pending.withBytes(sha256);
         }
@@ -72,7 +72,7 @@ final class Sightings {
                         .toList();
     }
 
-    private static boolean isSame(Pending pending, Rules rules, Decide.Sighting seen, Version version) {
+    private static boolean isSame(Pending pending, RelationRules rules, Decide.Sighting seen, Version version) {
         boolean isHere = version.path().equals(seen.file().fileId());
         if ((isHere || rules.hasSeries())
                 && version.status() != Status.ERASED
@@ -94,23 +94,23 @@ final class Sightings {
         boolean isOtherDate =
                 seen.date().isPresent() && !seen.date().equals(version.facts().date());
         return isHere
-                || holds(pending, seen.file().fileId(), version)
+                || pathHolds(pending, seen.file().fileId(), version)
                 || (!isOtherSender && !isOtherDate && rules.skipsCopies());
     }
 
     /** A stock may return to that of an earlier day. If only the time of modification dates it, it has the same bytes. */
-    private static boolean isSnapshotAgain(Pending pending, Rules rules, Version version) {
+    private static boolean isSnapshotAgain(Pending pending, RelationRules rules, Version version) {
         return rules.is(SeriesRules.Kind.SNAPSHOTS)
                 && version.facts().date().isEmpty()
                 && version.stored().corrections().isEmpty()
                 && (version.status() == Status.ACCEPTED || version.status() == Status.EDITED)
                 && pending.place(version.path())
                         .flatMap(place -> pending.accepted(place.version()))
-                        .filter(head -> rules.day(head).isAfter(rules.day(version)))
+                        .filter(previous -> rules.day(previous).isAfter(rules.day(version)))
                         .isPresent();
     }
 
-    private static boolean holds(Pending pending, String path, Version version) {
+    private static boolean pathHolds(Pending pending, String path, Version version) {
         return pending.place(path)
                 .filter(place -> place.version().equals(version.id()))
                 .isPresent();
@@ -147,35 +147,37 @@ final class Sightings {
         if (newer.isPresent() && !rules.hasSeries()) {
             displacement.set(
                     pending, version.id(), Status.OVERWRITTEN, newer.get().id());
-            Doubts.note(
+            Doubts.markAmber(
                     pending,
                     newer.get().id(),
                     List.of(Finding.of(
                             Doubt.Topic.NAME_REUSED, version, 0, rules.policy().ofConflict(), Doubt.Answer.ADD)));
             return;
         }
-        see(pending, stored.file(), stored.unit(), version.id());
+        recordPath(pending, stored.file(), stored.unit(), version.id());
         admission.admit(pending, version.id(), step.lasting());
     }
 
     void repeat(Pending pending, Step.Repeat seen) throws IOException {
-        Optional<Version> head = pending.place(seen.file().fileId()).flatMap(place -> pending.find(place.version()));
+        Optional<Version> previous =
+                pending.place(seen.file().fileId()).flatMap(place -> pending.find(place.version()));
         Optional<Version> known = pending.find(seen.version());
         boolean wasAway = known.filter(version -> !pending.isInFolder(version)).isPresent();
-        see(pending, seen.file(), seen.unit(), seen.version());
-        if (known.isPresent() && !known.equals(head)) {
-            place(pending, seen, known.get(), head);
+        recordPath(pending, seen.file(), seen.unit(), seen.version());
+        if (known.isPresent() && !known.equals(previous)) {
+            repeatAtPath(pending, seen, known.get(), previous);
         }
         if (wasAway) {
-            comeBack(pending, pending.get(seen.version()));
+            returnToFolder(pending, pending.get(seen.version()));
         }
     }
 
     /** Known bytes are at a path that held others, or none. */
-    private void place(Pending pending, Step.Repeat seen, Version version, Optional<Version> head) throws IOException {
+    private void repeatAtPath(Pending pending, Step.Repeat seen, Version version, Optional<Version> previous)
+            throws IOException {
         String path = seen.file().fileId();
         boolean isBack = version.path().equals(path)
-                || head.filter(held -> held.path().equals(path)
+                || previous.filter(held -> held.path().equals(path)
                                 && held.decision()
                                         .line()
                                         .equals(version.decision().line()))
@@ -201,16 +203,16 @@ final class Sightings {
                     version.facts(),
                     version.decision().to(Status.WAITING, "")));
             admission.admit(pending, version.id(), Map.of());
-        } else if (isBack && version.status() == Status.ACCEPTED && head.isPresent()) {
-            putBack(pending, version, head.get());
-        } else if (hasLeft && (!wasEdited || holds(pending, version.path(), version))) {
+        } else if (isBack && version.status() == Status.ACCEPTED && previous.isPresent()) {
+            revertTo(pending, version, previous.get());
+        } else if (hasLeft && (!wasEdited || pathHolds(pending, version.path(), version))) {
             move(pending, version, seen.file());
         }
     }
 
     /** What counts in place of a renamed version moves with it, so that the next edit replaces that. */
     private void move(Pending pending, Version version, FileRef to) throws IOException {
-        if (holds(pending, version.path(), version)) {
+        if (pathHolds(pending, version.path(), version)) {
             for (Version counting : succession.countingFor(pending, version)) {
                 WaitingCorrections.move(pending, counting, to);
             }
@@ -218,7 +220,7 @@ final class Sightings {
         WaitingCorrections.move(pending, version, to);
     }
 
-    private void comeBack(Pending pending, Version version) throws IOException {
+    private void returnToFolder(Pending pending, Version version) throws IOException {
         moves.comeBack(pending, version);
         if (moves.wasMovedAway(pending, version)) {
             displacement.set(pending, version.id(), Status.WAITING, "");
@@ -227,14 +229,14 @@ final class Sightings {
     }
 
     /** The bytes of an accepted version are back in place of an edit that waits, or of a later export. */
-    private void putBack(Pending pending, Version version, Version head) throws IOException {
-        if (head.path().equals(version.path())
-                && (head.status() == Status.WAITING || rules.is(SeriesRules.Kind.OVERLAPPING))) {
-            admission.revert(pending, version, head);
+    private void revertTo(Pending pending, Version version, Version previous) throws IOException {
+        if (previous.path().equals(version.path())
+                && (previous.status() == Status.WAITING || rules.is(SeriesRules.Kind.OVERLAPPING))) {
+            admission.revert(pending, version, previous);
             // Otherwise an export in between would win.
             for (Version between : pending.at(version.path())) {
-                if (head.status() == Status.ACCEPTED
-                        && pending.accepted(head.id()).isEmpty()
+                if (previous.status() == Status.ACCEPTED
+                        && pending.accepted(previous.id()).isEmpty()
                         && between.status() == Status.ACCEPTED
                         && rules.isLater(between, version)) {
                     admission.revert(pending, version, between);
@@ -249,7 +251,7 @@ final class Sightings {
         if (old.status() != Status.ACCEPTED) {
             pending.put(version);
             admission.review(pending, old.id(), Map.of());
-        } else if (!admission.takesRows(pending, version)) {
+        } else if (!admission.tryNewRows(pending, version)) {
             pending.put(new Version(
                     fresh.id(),
                     old.path(),
@@ -258,8 +260,8 @@ final class Sightings {
                     fresh.stored(),
                     fresh.facts(),
                     fresh.decision()));
-            if (holds(pending, fresh.path(), old)) {
-                see(pending, fresh.stored().file(), fresh.stored().unit(), fresh.id());
+            if (pathHolds(pending, fresh.path(), old)) {
+                recordPath(pending, fresh.stored().file(), fresh.stored().unit(), fresh.id());
             }
             admission.admit(pending, fresh.id(), Map.of());
         }
@@ -270,7 +272,7 @@ final class Sightings {
         for (Version version : pending.at(leftOut.path())) {
             if (version.status() == Status.ACCEPTED
                     && leftOut.rereads(version)
-                    && holds(pending, leftOut.path(), leftOut)) {
+                    && pathHolds(pending, leftOut.path(), leftOut)) {
                 Place place = pending.place(leftOut.path()).orElseThrow();
                 pending.put(new Place(place.file(), place.unit(), place.outcome(), version.id(), place.gone()));
             }
@@ -290,7 +292,7 @@ final class Sightings {
         }
     }
 
-    private static void see(Pending pending, FileRef file, String unit, String version) {
+    private static void recordPath(Pending pending, FileRef file, String unit, String version) {
         Optional<Place> newer =
                 pending.place(file.fileId()).filter(place -> place.file().generation() > file.generation());
         pending.put(new Place(
@@ -322,7 +324,7 @@ final class Sightings {
             moves.leave(pending, version, now);
         }
         if (wasAway && !step.gone()) {
-            comeBack(pending, pending.get(version.id()));
+            returnToFolder(pending, pending.get(version.id()));
         }
     }
 }

@@ -11,7 +11,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.VersionRows.Selection;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -27,11 +27,11 @@ import java.util.stream.Stream;
 final class Succession {
     private static final int TENTH = 10;
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
     private final Displacement displacement;
 
-    Succession(Rules rules, VersionRows rows, Displacement displacement) {
+    Succession(RelationRules rules, VersionRows rows, Displacement displacement) {
         this.rules = rules;
         this.rows = rows;
         this.displacement = displacement;
@@ -66,7 +66,7 @@ final class Succession {
         // The hours of two snapshots of one day mean nothing.
         Optional<Span> earlier = then.filter(any ->
                 !rules.is(SeriesRules.Kind.SNAPSHOTS) || !rules.day(version).equals(rules.day(before)));
-        boolean isApart = Rules.areOfTwoSenders(version, before)
+        boolean isApart = RelationRules.areOfTwoSenders(version, before)
                 || rules.areOfTwoDates(version, before)
                 || now.flatMap(span -> earlier.filter(old -> !old.overlaps(span)))
                         .isPresent();
@@ -94,7 +94,7 @@ final class Succession {
                             new Span(
                                     then.orElseThrow().first(),
                                     now.orElseThrow().first().minusNanos(1_000)))
-                    .minus(rows.compare(version, before, rules.pairs()).theirs())
+                    .minus(rows.compare(version, before, rules.pairsBy()).theirs())
                     .size();
             if (behind > 0) {
                 return new Relation(
@@ -135,7 +135,7 @@ final class Succession {
         return isClearlyFewer(kept, before.stored().rows())
                 ? Math.max(
                         kept,
-                        rows.compare(version, before, rules.pairs()).theirs().size())
+                        rows.compare(version, before, rules.pairsBy()).theirs().size())
                 : kept;
     }
 
@@ -145,7 +145,7 @@ final class Succession {
                 redated(pending, version, Status.WAITING).stream().toList()) {
             displacement.set(pending, waiting.id(), Status.EDITED, "");
         }
-        for (Version before : earlier(pending, version, Set.of(Status.ACCEPTED, Status.WAITING))) {
+        for (Version before : predecessors(pending, version, Set.of(Status.ACCEPTED, Status.WAITING))) {
             Optional<Place> copy = pending.copyOf(before);
             if (copy.isEmpty() && before.status() == Status.ACCEPTED) {
                 continue;
@@ -178,7 +178,7 @@ final class Succession {
     /** Ends what a version replaces at its path. */
     List<Finding> succeed(Pending pending, Version version) throws IOException {
         List<Relation> relations = new ArrayList<>();
-        for (Version before : earlier(pending, version, Set.of(Status.ACCEPTED))) {
+        for (Version before : predecessors(pending, version, Set.of(Status.ACCEPTED))) {
             relations.add(relate(version, before));
         }
         Optional<Relation> edited = relations.stream()
@@ -208,7 +208,7 @@ final class Succession {
         if (redated.isPresent()) {
             Version wrong = redated.get();
             return List.of(
-                    hasFigures(version, wrong)
+                    haveSameTotals(version, wrong)
                             ? Finding.ofSuccessor(
                                     rules, wrong, Message.of("doubt.redated").with("file", Finding.named(wrong)))
                             : Finding.ofSuccessor(
@@ -266,7 +266,7 @@ final class Succession {
         Optional<Version> mended = endedEdits(pending, version)
                 .filter(edit -> edit.modified().isAfter(wrong.modified()) && !edit.mayShareTime(wrong))
                 .min(Comparator.comparing(Version::modified));
-        return hasFigures(version, wrong) || (mended.isPresent() && hasFigures(mended.get(), wrong))
+        return haveSameTotals(version, wrong) || (mended.isPresent() && haveSameTotals(mended.get(), wrong))
                 ? last
                 : Optional.empty();
     }
@@ -286,7 +286,7 @@ final class Succession {
     }
 
     /** Whether two versions have as many rows, and the same totals. */
-    private boolean hasFigures(Version version, Version other) throws IOException {
+    private boolean haveSameTotals(Version version, Version other) throws IOException {
         if (version.stored().rows() != other.stored().rows()) {
             return false;
         }
@@ -299,7 +299,7 @@ final class Succession {
         boolean isLater = version.spans(before, Succession::hasMovedOn)
                 .or(() -> lastDay(version).flatMap(now -> lastDay(before).map(now::isAfter)))
                 .orElse(false);
-        return Rules.areOfTwoSenders(version, before) || (isLater && !hasFigures(version, before));
+        return RelationRules.areOfTwoSenders(version, before) || (isLater && !haveSameTotals(version, before));
     }
 
     /** The accepted versions of its path that count in place of an edit, since that waits, was left out, or was taken back. */
@@ -309,7 +309,7 @@ final class Succession {
         }
         List<Version> found =
                 new ArrayList<>(redated(pending, edit, Status.ACCEPTED).stream().toList());
-        for (Version before : earlier(pending, edit, Set.of(Status.ACCEPTED))) {
+        for (Version before : predecessors(pending, edit, Set.of(Status.ACCEPTED))) {
             if (!pending.isInFolder(before) && relate(edit, before).isEdit()) {
                 found.add(before);
             }
@@ -319,7 +319,7 @@ final class Succession {
 
     /** Whether a version is an edit of an accepted one of its path, other than these. */
     boolean editsAnyBesides(Pending pending, Version version, List<Version> others) throws IOException {
-        for (Version before : earlier(pending, version, Set.of(Status.ACCEPTED))) {
+        for (Version before : predecessors(pending, version, Set.of(Status.ACCEPTED))) {
             if (others.stream().noneMatch(other -> other.id().equals(before.id()))
                     && relate(version, before).isEdit()) {
                 return true;
@@ -355,7 +355,7 @@ final class Succession {
                 .filter(other -> other.status() == Status.EDITED || other.status() == Status.OVERWRITTEN)
                 .filter(other ->
                         other.path().equals(version.path()) && other.stored().rows() > 0)
-                .filter(other -> version.mayShareTime(other) && !isFurther(version, other))
+                .filter(other -> version.mayShareTime(other) && !isFurtherExport(version, other))
                 .sorted(Version.BY_TURN.reversed())
                 .toList();
     }
@@ -379,21 +379,21 @@ final class Succession {
                 .toList();
     }
 
-    private List<Version> earlier(Pending pending, Version version, Set<Status> wanted) {
+    private List<Version> predecessors(Pending pending, Version version, Set<Status> wanted) {
         List<Version> found = pending.at(version.path());
         boolean isInFolder = pending.place(version.path())
                 .filter(place -> place.version().equals(version.id()))
                 .isPresent();
         found.removeIf(other -> other.id().equals(version.id())
                 || !wanted.contains(other.status())
-                || isFurther(version, other)
+                || isFurtherExport(version, other)
                 || (!isInFolder && other.modified().isAfter(version.modified()))
                 || (!version.decision().line().equals(other.decision().line())
                         && Links.between(version, other).isPresent()));
         return found;
     }
 
-    private boolean isFurther(Version version, Version before) {
+    private boolean isFurtherExport(Version version, Version before) {
         if (version.stored().sha256().equals(before.stored().sha256())
                 && !(rules.is(SeriesRules.Kind.SNAPSHOTS)
                         && version.facts().date().isEmpty())) {

@@ -6,7 +6,7 @@ import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -15,10 +15,10 @@ import java.util.Optional;
  * both versions are left with rows without a pair in the time that they share.
  */
 final class UnpairedRows {
-    private final Rules rules;
+    private final RelationRules rules;
     private final VersionRows rows;
 
-    UnpairedRows(Rules rules, VersionRows rows) {
+    UnpairedRows(RelationRules rules, VersionRows rows) {
         this.rules = rules;
         this.rows = rows;
     }
@@ -30,7 +30,7 @@ final class UnpairedRows {
         if (!rules.key().isEmpty() || id.equals(otherId) || !pending.counts(version) || !pending.counts(other)) {
             return 0;
         }
-        VersionRows.Shared pairs = rows.compare(version, other, rules.updates());
+        VersionRows.Shared pairs = rows.compare(version, other, rules.updatesBy());
         if (Links.leaveRows(version, other, pairs.mine().size())) {
             pairs = rows.compare(version, other, By.VALUES);
         }

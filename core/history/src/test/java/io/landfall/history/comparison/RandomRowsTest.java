@@ -17,7 +17,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.history.decision.VersionRows.Selection;
 import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.Digits;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -79,7 +79,7 @@ class RandomRowsTest {
             IntStream.range(0, files.size()).forEach(i -> texts.put(added.get(i), files.get(i)));
         }
         StoredVersionRows roomy = data.cold(today);
-        StoredVersionRows tight = new StoredVersionRows(data.tables.hdfs(), new Rules(today), 400);
+        StoredVersionRows tight = new StoredVersionRows(data.tables.hdfs(), new RelationRules(today), 400);
         tight.know(texts.keySet());
         List<Version> all = List.copyOf(texts.keySet());
 

@@ -20,7 +20,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.Decide;
 import io.landfall.history.decision.Step;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.RowHashes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,13 +56,13 @@ class RowsAtScaleTest {
     /** A dataset that gets one unit after the other. */
     private final class Growing {
         private final DatasetState state = new DatasetState();
-        private final Rules rules;
+        private final RelationRules rules;
         private final StoredVersionRows rows;
         private double millis;
         private List<Message> notes = List.of();
 
         Growing(DatasetContract contract) {
-            rules = new Rules(contract);
+            rules = new RelationRules(contract);
             rows = new StoredVersionRows(data.tables.hdfs(), rules);
         }
 

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.RowShape;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class ScatteredRowsTest {
         Version file = data.add(
                         CONTRACT, List.of(LongStream.rangeClosed(1, ROWS).mapToObj(ScatteredRowsTest::line)))
                 .get(0);
-        StoredBlocks blocks = new StoredBlocks(data.tables.hdfs(), new RowShape(new Rules(CONTRACT)), 32 << 20);
+        StoredBlocks blocks = new StoredBlocks(data.tables.hdfs(), new RowShape(new RelationRules(CONTRACT)), 32 << 20);
         long[] scattered = LongStream.rangeClosed(1, ROWS)
                 .filter(row -> row % 197 < 3 || row % 4_096 < 2)
                 .toArray();

@@ -11,7 +11,7 @@ import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.history.decision.VersionRows.Selection;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.stored.RowSummary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -143,7 +143,7 @@ final class StoredDataset {
 
     /** As after a restart. */
     StoredVersionRows cold(DatasetContract contract) {
-        StoredVersionRows rows = new StoredVersionRows(tables.hdfs(), new Rules(contract));
+        StoredVersionRows rows = new StoredVersionRows(tables.hdfs(), new RelationRules(contract));
         rows.know(versions.values());
         return rows;
     }

@@ -13,7 +13,7 @@ import io.landfall.contract.text.Sha256;
 import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.parsing.ParsedText;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.storage.WrittenPart;
 import io.landfall.rows.stored.RowShape;
 import io.landfall.rows.stored.RowSummary;
@@ -61,7 +61,7 @@ public final class StoredTables {
     public List<LedgerEntry.Builder> store(DatasetContract contract, UnitRef unit, Map<FileRef, Stream<String>> files)
             throws IOException {
         WrittenPart part = new WrittenPart(contract);
-        RowShape shape = new RowShape(new Rules(contract));
+        RowShape shape = new RowShape(new RelationRules(contract));
         Validation validation = new Validation();
         Map<FileRef, RowCounts> counts = new LinkedHashMap<>();
         for (Map.Entry<FileRef, Stream<String>> file : files.entrySet()) {

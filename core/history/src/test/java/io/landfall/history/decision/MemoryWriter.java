@@ -19,7 +19,7 @@ import io.landfall.history.comparison.StoredTables;
 import io.landfall.history.comparison.StoredVersionRows;
 import io.landfall.history.decision.HistoryModel.Content;
 import io.landfall.reading.date.FileDates;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -35,19 +35,19 @@ final class MemoryWriter implements HistoryWriter {
     private final Map<String, Integer> generations = new HashMap<>();
     private final Map<FileRef, Content> contents = new HashMap<>();
 
-    private Rules rules;
+    private RelationRules rules;
     private StoredVersionRows rows;
 
     MemoryWriter(StoredTables tables, Document contract) {
         this.tables = tables;
-        this.rules = new Rules(ContractReader.read(contract.name(), contract.content()));
+        this.rules = new RelationRules(ContractReader.read(contract.name(), contract.content()));
         this.rows = new StoredVersionRows(tables.hdfs(), rules);
     }
 
     /** Older parts keep their types. */
     @Override
     public void changeContract(Document contract) throws Exception {
-        rules = new Rules(ContractReader.read(contract.name(), contract.content()));
+        rules = new RelationRules(ContractReader.read(contract.name(), contract.content()));
         rows = new StoredVersionRows(tables.hdfs(), rules);
         rows.know(state.versions());
         commit(Change.Kind.CONTRACT, new Step.Recompare(Map.of()));

@@ -22,7 +22,7 @@ import io.landfall.history.comparison.StoredTables;
 import io.landfall.history.comparison.StoredVersionRows;
 import io.landfall.reading.date.FileDates;
 import io.landfall.rows.hdfs.MissingBlocks;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -59,7 +59,7 @@ public final class SmallDataset {
     private Optional<Instant> keptTime = Optional.empty();
     private final Path root;
     private final StoredTables tables;
-    private final Rules rules;
+    private final RelationRules rules;
     /** The lines of a test have the cell that landing would take from the date of the file. */
     private final DatasetContract written;
 
@@ -89,7 +89,7 @@ public final class SmallDataset {
                         Stream.of(properties)
                                 .map(each -> "{property: landfall." + each.replaceFirst(":", ", value:") + "}")
                                 .collect(Collectors.joining(", ")));
-        this.rules = new Rules(contract(yaml));
+        this.rules = new RelationRules(contract(yaml));
         this.written = contract(yaml.replace(", dateColumn: day", "").replace(FROM_GROUP, ""));
     }
 

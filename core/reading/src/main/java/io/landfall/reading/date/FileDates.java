@@ -111,7 +111,7 @@ public final class FileDates {
             return found;
         }
         Decisions decisions = new Decisions(answers, Decisions.Asker.WAIT);
-        List<LocalDateTime> dates = inPlace(contract, arrival.path(), found, decisions);
+        List<LocalDateTime> dates = inDeclaredSource(contract, arrival.path(), found, decisions);
         Map<String, String> parameters = new HashMap<>(found.parameters());
         if (Set.copyOf(dates).size() > 1) {
             if (TotalRules.of(contract).isSnapshots()) {
@@ -143,7 +143,7 @@ public final class FileDates {
     }
 
     /** The date of the file or of each table; none if the contract's place has none. */
-    private static List<LocalDateTime> inPlace(
+    private static List<LocalDateTime> inDeclaredSource(
             DatasetContract contract, String path, Inspection found, Decisions decisions)
             throws UnreadableFileException {
         if (TitleDates.columnOfFile(contract).isPresent()) {

@@ -126,9 +126,9 @@ public final class ColumnMatch {
                 || (DoubtPolicy.of(contract).grows() && !decisions.isAnswered(idOfAll(frame)) && !hasSingleAnswers())) {
             units.match(missing(), unknown(), columnOfField);
         }
-        boolean isOtherTable = !missing().isEmpty() && !unknown().isEmpty() && !findNewNames();
+        boolean isOtherTable = !missing().isEmpty() && !unknown().isEmpty() && !findRenames();
         List<Column> absent = missing().stream().map(contract.columns()::get).toList();
-        List<Message> unknown = unknown().stream().map(this::called).toList();
+        List<Message> unknown = unknown().stream().map(this::fieldInWords).toList();
         ColumnPresence.check(hasSchema ? absent : List.of(), unknown, frame.names(), contract)
                 .forEach(decisions::note);
         if (isOtherTable || !decisions.policy().neverWaits()) {
@@ -136,7 +136,7 @@ public final class ColumnMatch {
                     .ifPresent(decisions::note);
         }
         noteEqualHeaders();
-        for (int field : read()) {
+        for (int field : matchedFields()) {
             units.check(field, columnOf(field));
         }
         checkZones();
@@ -168,7 +168,7 @@ public final class ColumnMatch {
     }
 
     /** False if this is another table, which release 1.0 sealed all the same. */
-    private boolean findNewNames() throws UnreadableFileException {
+    private boolean findRenames() throws UnreadableFileException {
         boolean grows = DoubtPolicy.of(contract).grows();
         Optional<String> answer = grows ? decisions.take(idOfAll(frame)) : Optional.empty();
         boolean isEachAlone = answer.equals(Optional.of(ColumnChoices.EACH_ALONE));
@@ -182,7 +182,7 @@ public final class ColumnMatch {
         List<Integer> named = unknown().stream().filter(this::hasOwnName).toList();
         int open = Math.min(missing.size(), unknown().size());
         if (open > MAX_COMPARED) {
-            return refuse();
+            return refuseAsOtherTable();
         }
         ChangedColumns changes = new ChangedColumns(
                 contract,
@@ -199,7 +199,7 @@ public final class ColumnMatch {
         int found = names.inFile().size() - missing.size() + similar;
         boolean sharesChannels = changes.isRun() && found > 1;
         if ((open > MAX_QUESTIONS && !isOneQuestion) || found == 0 || (open - similar > 2 * found && !sharesChannels)) {
-            return refuse();
+            return refuseAsOtherTable();
         }
         if (!isOneQuestion) {
             askForEach(missing, changes, false);
@@ -215,7 +215,7 @@ public final class ColumnMatch {
         return true;
     }
 
-    private boolean refuse() throws UnreadableFileException {
+    private boolean refuseAsOtherTable() throws UnreadableFileException {
         if (!decisions.policy().neverWaits()) {
             throw otherTable(contract, frame.names());
         }
@@ -258,7 +258,7 @@ public final class ColumnMatch {
         }
     }
 
-    private Message called(int field) {
+    private Message fieldInWords(int field) {
         String name = frame.names().get(field);
         return name.isEmpty() && !onSheet.isEmpty()
                 ? Message.of("sheet.unnamed-column").with("letters", Sheet.letters(onSheet.get(field)))
@@ -273,7 +273,7 @@ public final class ColumnMatch {
     }
 
     private void noteEqualHeaders() {
-        Set<String> read = read().stream()
+        Set<String> read = matchedFields().stream()
                 .filter(field -> columnOf(field).position() == 0)
                 .map(frame.names()::get)
                 .collect(Collectors.toSet());
@@ -300,7 +300,7 @@ public final class ColumnMatch {
     }
 
     private void noteOtherSpellings() {
-        List<String> others = read().stream()
+        List<String> others = matchedFields().stream()
                 .filter(field -> !frame.names().get(field).isEmpty()
                         && contract.reading().hasField(columnOf(field))
                         && !names.isDeclared(frame.names().get(field), columnOf(field))
@@ -314,7 +314,7 @@ public final class ColumnMatch {
     }
 
     /** The fields that have a column. */
-    private List<Integer> read() {
+    private List<Integer> matchedFields() {
         return IntStream.range(0, columnOfField.length)
                 .filter(field -> columnOfField[field] >= 0)
                 .boxed()
@@ -347,8 +347,10 @@ public final class ColumnMatch {
         Column column = contract.columns().get(index);
         String answer = decisions.take(idOf(index)).orElse("");
         List<Integer> fields = unknown().stream()
-                .filter(field -> !units.isOtherChannel(field) || valueOf(field).equals(answer))
-                .sorted(Comparator.comparing((Integer field) -> !valueOf(field).equals(answer))
+                .filter(field ->
+                        !units.isOtherChannel(field) || choiceFor(field).equals(answer))
+                .sorted(Comparator.comparing(
+                                (Integer field) -> !choiceFor(field).equals(answer))
                         .thenComparingInt(field -> -changes.likeness(index, field)))
                 .limit(2)
                 .toList();
@@ -356,7 +358,7 @@ public final class ColumnMatch {
             return;
         }
         Map<String, Message> candidates = new LinkedHashMap<>();
-        fields.forEach(field -> candidates.put(valueOf(field), called(field)));
+        fields.forEach(field -> candidates.put(choiceFor(field), fieldInWords(field)));
         boolean mayBeAbsent = column.presence() != Column.Presence.MANDATORY
                 || decisions.policy().neverWaits();
         Question question = HeaderQuestions.column(frame.scope(), column, candidates, mayBeAbsent)
@@ -367,7 +369,7 @@ public final class ColumnMatch {
         }
     }
 
-    private String valueOf(int field) {
+    private String choiceFor(int field) {
         return hasOwnName(field) ? Question.HEADER_PREFIX + frame.names().get(field) : "field:" + (field + 1);
     }
 
@@ -378,7 +380,7 @@ public final class ColumnMatch {
 
     /** Only if the zone of a column is that of its own header: one that a person has chosen may cover several offsets. */
     private void checkZones() throws UnreadableFileException {
-        for (int field : read()) {
+        for (int field : matchedFields()) {
             Column column = columnOf(field);
             if (column.type() instanceof ColumnType.Timestamp time
                     && !time.zone().isEmpty()) {

@@ -39,7 +39,7 @@ public final class HeaderChoice {
     private final RowShape shape;
     private final HeaderStack stack;
     private final List<Seen> seen = new ArrayList<>();
-    private final int data;
+    private final int dataStart;
 
     /**
      * What one line is like.
@@ -68,7 +68,7 @@ public final class HeaderChoice {
         int first = -1;
         boolean hasNames = false;
         for (int at = 0; at < rows.size() && (first < 0 || at < first + MAX_DISTANCE); at++) {
-            Seen line = see(at, first < 0, hasNames, isUnsettled);
+            Seen line = classify(at, first < 0, hasNames, isUnsettled);
             seen.add(line);
             hasNames |= line.hasNames();
             first = first < 0
@@ -78,7 +78,7 @@ public final class HeaderChoice {
                     ? at
                     : first;
         }
-        this.data = first >= 0
+        this.dataStart = first >= 0
                 ? first
                 : IntStream.range(0, rows.size())
                         .filter(at -> shape.fit(rows.get(at)).isData())
@@ -93,12 +93,12 @@ public final class HeaderChoice {
      */
     public static Choice among(List<Row> rows, RowShape shape, boolean isUnsettled) {
         HeaderChoice choice = new HeaderChoice(rows, shape, isUnsettled);
-        Optional<Candidate> best = IntStream.range(Math.max(0, choice.data - MAX_ABOVE), choice.seen.size())
-                .filter(at -> at <= choice.data || at < rows.size() - 1)
+        Optional<Candidate> best = IntStream.range(Math.max(0, choice.dataStart - MAX_ABOVE), choice.seen.size())
+                .filter(at -> at <= choice.dataStart || at < rows.size() - 1)
                 .mapToObj(choice::candidate)
                 .flatMap(Optional::stream)
                 .max(Comparator.comparingDouble(Candidate::score).thenComparingInt(Candidate::last))
-                .filter(candidate -> candidate.score > choice.namesAmongRows(-1));
+                .filter(candidate -> candidate.score > choice.scoreOfNamesBelow(-1));
         if (best.isEmpty()) {
             return new Choice(choice.withoutHeader(), Optional.empty());
         }
@@ -109,7 +109,7 @@ public final class HeaderChoice {
                         .filter(any -> best.get().sign.asHeader() < CLEAR));
     }
 
-    private Seen see(int at, boolean isAboveData, boolean isBelowNames, boolean isUnsettled) {
+    private Seen classify(int at, boolean isAboveData, boolean isBelowNames, boolean isUnsettled) {
         Row row = rows.get(at);
         RowShape.Fit fit = shape.fit(row);
         boolean isComplete = row.size() == shape.width() && row.filled() >= shape.used();
@@ -153,7 +153,7 @@ public final class HeaderChoice {
         Row row = rows.get(at);
         boolean followsScale = seen.stream().anyMatch(line -> line.fits && line.isComplete);
         if (NumberedHeader.hasYears(rows, at, shape)
-                || (at > 0 && seen.get(at - 1).hasNames() && completes(row, rows.get(at - 1)))) {
+                || (at > 0 && seen.get(at - 1).hasNames() && splitsSpanningName(row, rows.get(at - 1)))) {
             return Sign.CAPTIONS_OF_COLUMNS;
         }
         if (followsScale) {
@@ -187,11 +187,13 @@ public final class HeaderChoice {
                     : sign == Sign.SCATTERED_NAMES ? stack.scattered(last).orElseThrow() : stack.endingIn(last);
             Row row = rows.get(last);
             double score = sign.asHeader()
-                    + rowsAmongTitles(frame.titles().size())
-                    + namesAmongRows(last)
-                    + Math.max(0, data - last - 1) * Sign.LINE_BETWEEN.asHeader()
+                    + scoreOfRowsAbove(frame.titles().size())
+                    + scoreOfNamesBelow(last)
+                    + Math.max(0, dataStart - last - 1) * Sign.LINE_BETWEEN.asHeader()
                     + (isDistantComment(last) ? Sign.DISTANT_COMMENT.asHeader() : 0)
-                    + (last > data && Set.copyOf(row.texts()).size() < row.filled() ? Sign.EQUAL_NAMES.asHeader() : 0)
+                    + (last > dataStart && Set.copyOf(row.texts()).size() < row.filled()
+                            ? Sign.EQUAL_NAMES.asHeader()
+                            : 0)
                     + (isUnits(last) && frame.header().equals(List.of(row)) ? Sign.UNITS.asHeader() : 0);
             return new Candidate(frame, last, sign, score);
         });
@@ -210,7 +212,7 @@ public final class HeaderChoice {
     }
 
     /** A line such as {@code Station,27612} fits a table too. Complete ones are titles only if they are few, and stand apart. */
-    private double rowsAmongTitles(int top) {
+    private double scoreOfRowsAbove(int top) {
         List<Seen> titles = seen.subList(0, top);
         int first = IntStream.range(0, top)
                 .filter(at -> titles.get(at).fits
@@ -232,7 +234,7 @@ public final class HeaderChoice {
     }
 
     /** What the lines below a header cost that could be one themselves. */
-    private double namesAmongRows(int last) {
+    private double scoreOfNamesBelow(int last) {
         return IntStream.range(last + 1, seen.size())
                 .filter(at -> seen.get(at).asHeader.isPresent() && !isUnits(at) && !isDistantComment(at))
                 .mapToDouble(at -> (seen.get(at).hasNames() ? Sign.NAMES_BELOW : Sign.SCALE_BELOW).asHeader())
@@ -244,7 +246,7 @@ public final class HeaderChoice {
         int first = IntStream.range(0, seen.size())
                 .filter(at -> seen.get(at).fits)
                 .findFirst()
-                .orElse(data);
+                .orElse(dataStart);
         while (first > 0
                 && rows.get(first - 1).size() == shape.width()
                 && shape.fit(rows.get(first - 1)).bad() == 0
@@ -256,7 +258,7 @@ public final class HeaderChoice {
     }
 
     /** Whether a line without a name has figures only below one name that spans columns, as rates of tax have. */
-    private boolean completes(Row row, Row names) {
+    private boolean splitsSpanningName(Row row, Row names) {
         return shape.identifying().stream().allMatch(row::isBlank)
                 && !shape.identifying().isEmpty()
                 && !row.hasSum()
@@ -296,7 +298,7 @@ public final class HeaderChoice {
 
     /** Among many comments, some have about as many words as the table has fields. */
     private boolean isDistantComment(int at) {
-        return data - at > MAX_COMMENTS_BETWEEN
+        return dataStart - at > MAX_COMMENTS_BETWEEN
                 && rows.get(at).text(0).matches("[#*%]")
                 && rows.get(at + 1).text(0).startsWith(rows.get(at).text(0));
     }

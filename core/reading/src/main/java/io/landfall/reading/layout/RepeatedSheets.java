@@ -108,7 +108,7 @@ final class RepeatedSheets {
         IntStream.Builder rows = IntStream.builder();
         Map<Integer, Double> sums = new HashMap<>();
         Grid body = sheet.grid(table.fields().columnOfField(), table.lines().body(), true);
-        Grid grid = TableFinder.without(body, table.lines());
+        Grid grid = TableFinder.withoutSkipped(body, table.lines());
         BitSet filled = new BitSet();
         grid.read(row -> {
             int own = row.cells().hashCode();

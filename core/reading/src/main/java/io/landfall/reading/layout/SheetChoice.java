@@ -75,7 +75,7 @@ final class SheetChoice {
             chosen = marked.allowed(
                     contract.place().isPresent() || DoubtPolicy.of(contract).prefersDeclared()
                             ? declared(book)
-                            : all(marked.allowed(visible(book)), others));
+                            : matching(marked.allowed(visible(book)), others));
             chosen.forEach(others::remove);
         } else if (contract.format().hasSheets()
                 && contract.place().isPresent()
@@ -91,7 +91,7 @@ final class SheetChoice {
             Set<Sheet> alike = alike(match(first), others);
             note(sheets -> Message.of("sheet.further").with("sheets", sheets), others, alike::contains);
         } else {
-            chosen = all(visible(book), others);
+            chosen = matching(visible(book), others);
         }
         note(sheets -> Message.of("sheet.hidden").with("sheets", sheets), others, Sheet::isHidden);
         note(sheets -> Message.of("sheet.not-read").with("sheets", sheets), others, sheet -> true);
@@ -136,7 +136,7 @@ final class SheetChoice {
         return match.count() > 0 && 5 * match.count() >= 4 * best.count();
     }
 
-    private List<Sheet> all(List<Sheet> visible, Set<Sheet> others) throws IOException {
+    private List<Sheet> matching(List<Sheet> visible, Set<Sheet> others) throws IOException {
         List<Match> matches = new ArrayList<>();
         for (Sheet sheet : visible) {
             matches.add(match(sheet));
@@ -155,7 +155,7 @@ final class SheetChoice {
                 if (isSure || isWanted(TableQuestions.someColumns(match.sheet().name(), match.header()), decisions)) {
                     chosen.add(match.sheet());
                 }
-            } else if (match.count() == 0 && best.count() > 0 && continues(match.sheet())) {
+            } else if (match.count() == 0 && best.count() > 0 && continuesTable(match.sheet())) {
                 others.remove(match.sheet());
                 if (isWanted(TableQuestions.continues(match.sheet().name()), decisions)) {
                     chosen.add(match.sheet());
@@ -184,7 +184,7 @@ final class SheetChoice {
         return headless.contains(sheet);
     }
 
-    private boolean continues(Sheet sheet) throws IOException {
+    private boolean continuesTable(Sheet sheet) throws IOException {
         Frame frame = SheetHead.of(sheet, contract).frame();
         RowShape shape = frame.shape();
         if (!contract.csv().header().present()

@@ -80,7 +80,7 @@ public final class TableFinder {
 
     /** The rows of data below a frame that was found without a contract. */
     public static Grid rows(Grid body, Frame frame, List<Mark> marks) throws IOException {
-        return without(body, lines(body, frame, marks));
+        return withoutSkipped(body, lines(body, frame, marks));
     }
 
     /** What the lines below such a frame are. */
@@ -98,7 +98,7 @@ public final class TableFinder {
     }
 
     /** The rows of data in a body. */
-    public static Grid without(Grid body, Lines lines) {
+    public static Grid withoutSkipped(Grid body, Lines lines) {
         SkippedLines skipped = new SkippedLines(lines.skipped());
         return taker -> body.read(row -> skipped.contains(row.line()) || taker.take(row));
     }
@@ -114,8 +114,8 @@ public final class TableFinder {
 
     private Columns match(Frame found, List<Integer> onSheet) throws IOException {
         Frame frame = ColumnMatch.withGroups(found, contract, names, decisions);
-        int[] columnOfField =
-                names.matchWithPositions(frame.names(), decisions.policy().neverWaits() || isInPlace(frame.names()));
+        int[] columnOfField = names.matchWithPositions(
+                frame.names(), decisions.policy().neverWaits() || hasHeadersAtPositions(frame.names()));
         CrossTable.match(contract, frame, columnOfField);
         if (!frame.header().isEmpty()
                 && frame.units().isEmpty()
@@ -132,7 +132,7 @@ public final class TableFinder {
     }
 
     /** Whether each column with a position has its header there. */
-    private boolean isInPlace(List<String> header) {
+    private boolean hasHeadersAtPositions(List<String> header) {
         return contract.columns().stream()
                 .allMatch(column -> column.position() == 0
                         || (column.position() <= header.size()
@@ -187,7 +187,7 @@ public final class TableFinder {
                 : withoutLast(body, trailer);
         TitleUnit.check(frame, terms);
         LineDecisions decided = decisions.lines(head.entry(), head.syntax().sheet());
-        BodyReading sorted = BodyReading.of(
+        BodyReading reading = BodyReading.of(
                 SpannedNames.withTotalsInPlace(records, frame),
                 frame,
                 shape,
@@ -195,18 +195,18 @@ public final class TableFinder {
                 decided,
                 sampled,
                 FormLines.kept(records, shape, columns.ofField(), contract));
-        sorted.account().above(frame, head.firstLine());
-        sorted.account().add(blank);
+        reading.account().above(frame, head.firstLine());
+        reading.account().add(blank);
         if (trailer[0].line() > 0) {
-            sorted.account().add(new LeftOut(LeftOut.Kind.FOOTER, 1, List.of(trailer[0].line())));
+            reading.account().add(new LeftOut(LeftOut.Kind.FOOTER, 1, List.of(trailer[0].line())));
             noteTrailer(trailer[0], shape);
             LineDecisions.add(decided.marked(), trailer[0].line());
         }
-        sorted.account().notes(declaredLines(frame)).forEach(decisions::note);
-        sorted.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
+        reading.account().notes(declaredLines(frame)).forEach(decisions::note);
+        reading.total().filter(any -> !sampled).map(Findings::inWords).ifPresent(decisions::note);
 
-        Lines lines = sorted.account().lines(frame);
-        Grid rows = without(records, lines);
+        Lines lines = reading.account().lines(frame);
+        Grid rows = withoutSkipped(records, lines);
         UnreadValues.check(rows, frame, columns.ofField(), terms);
         FormLines.check(records, rows, columns.ofField(), terms);
         PeriodAbove.note(frame, decisions);
@@ -241,7 +241,7 @@ public final class TableFinder {
                                 .map(field -> columns.ofField()[field])
                                 .toList()),
                 columns.units().addedTo(spellings.decide(prefersPoint)),
-                sorted.total(),
+                reading.total(),
                 sampled);
         return CrossTable.pinned(contract, frame, table)
                 .withTitles(TitleColumns.values(PeriodAbove.titles(frame), terms));

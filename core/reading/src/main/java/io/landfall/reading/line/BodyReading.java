@@ -59,7 +59,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
             throws IOException {
         MarkedRows marked = MarkedRows.of(whole, frame, decisions);
         PrintedLines printed = new PrintedLines(marked.others(whole), frame, shape, decisions);
-        boolean mayHaveSide = !decisions.policy().neverWaits();
+        boolean mayHaveSideNotes = !decisions.policy().neverWaits();
         Body body = new Body(printed.without(whole), frame, shape, row -> {
             if (marked.leftOut().containsKey(row.line())) {
                 return Optional.of(Role.NOTE);
@@ -69,14 +69,14 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
                     || LineDecisions.has(decided.mustBeRows(), row.line())) {
                 return Optional.of(Role.ROW);
             }
-            return mayHaveSide && FormRows.isBeside(row, frame, shape) ? Optional.of(Role.NOTE) : Optional.empty();
+            return mayHaveSideNotes && FormRows.isBeside(row, frame, shape) ? Optional.of(Role.NOTE) : Optional.empty();
         });
         Set<Line> given = Set.copyOf(body.where(line -> line.isFixed));
         int askedBefore = decisions.sources().size();
         LineDoubts doubts = new LineDoubts(body, decisions);
-        settleExtent(body, doubts, decisions);
+        askWhetherOneTable(body, doubts, decisions);
         Evidence evidence = new Evidence(body);
-        List<Sum> sums = decide(body, evidence, doubts, decisions);
+        List<Sum> sums = assignRoles(body, evidence, doubts, decisions);
         List<Breakdown> breakdowns = doubts.settle(sums, evidence.wider());
         StatedSums stated = new StatedSums(body, sums, decisions);
         if (!sampled) {
@@ -90,13 +90,14 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
                 .skip(askedBefore)
                 .max(Comparator.naturalOrder())
                 .orElse(Source.ASSUMPTION);
-        record(body, marked, line -> line.isFixed && !given.contains(line) ? source : Source.ASSUMPTION, decided);
+        recordForAudit(
+                body, marked, line -> line.isFixed && !given.contains(line) ? source : Source.ASSUMPTION, decided);
         if (source == Source.ASSUMPTION) {
             checkAssumedRows(body, given, decisions);
         }
         noteKeptTotal(body, decisions);
         Optional<Total> total = sampled ? stated.ofSample() : stated.total();
-        count(body, marked.leftOut(), total);
+        countLeftOut(body, marked.leftOut(), total);
         printed.addTo(body.account);
         if (decisions.policy().asksAboutContent() && !marked.hasGroups() && isSheet(body) && formLines.isEmpty()) {
             Outline.pin(body, sums);
@@ -108,7 +109,8 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         return new BodyReading(body.account, total);
     }
 
-    private static void record(Body body, MarkedRows marked, Function<Line, Source> sources, LineDecisions decided) {
+    private static void recordForAudit(
+            Body body, MarkedRows marked, Function<Line, Source> sources, LineDecisions decided) {
         marked.leftOut().keySet().forEach(line -> LineDecisions.add(decided.marked(), line));
         for (Line line : body.lines) {
             Source source = sources.apply(line);
@@ -142,7 +144,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
     }
 
     /** Asks whether the lines are one table at all. */
-    private static void settleExtent(Body body, LineDoubts doubts, Decisions decisions) throws IOException {
+    private static void askWhetherOneTable(Body body, LineDoubts doubts, Decisions decisions) throws IOException {
         if (body.shape.kinds().equals(List.of(CellKind.TEXT))) {
             Optional<String> unsplit = UnsplitLines.among(
                     body.frame.below().stream().map(row -> row.text(0)).toList());
@@ -150,17 +152,17 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
                 decisions.confirms(LineQuestions.unsplit(body.frame.scope(), unsplit.get()));
             }
         }
-        Places.confirmStandIns(body);
+        PositionSigns.confirmStandIns(body);
         doubts.settleSecondTable();
     }
 
-    private static List<Sum> decide(Body body, Evidence evidence, LineDoubts doubts, Decisions decisions)
+    private static List<Sum> assignRoles(Body body, Evidence evidence, LineDoubts doubts, Decisions decisions)
             throws IOException {
         List<Sum> sums = evidence.read();
         if (takesAllUsualLines(body, sums)) {
             sums = evidence.read();
         }
-        if (doubts.settleParts()) {
+        if (doubts.leaveOutParts()) {
             sums = evidence.read();
         }
         // Among folded rows, only a label or an empty cell shows a sum.
@@ -213,7 +215,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         }
     }
 
-    private static void count(Body body, Map<Long, Kind> marked, Optional<Total> total) throws IOException {
+    private static void countLeftOut(Body body, Map<Long, Kind> marked, Optional<Total> total) throws IOException {
         long totalLine = total.map(Total::line).orElse(0L);
         Map<Kind, Line> examples = new EnumMap<>(Kind.class);
         for (Line line : body.where(line -> !line.isRow())) {

@@ -66,7 +66,7 @@ final class Evidence implements Clues {
         this.lines = body.lines;
         this.hasOnlyRows = hasOnlyRows(body);
         signBalances();
-        Places.sign(body);
+        PositionSigns.sign(body);
         this.areNamelessRare = 10 * body.count(Sign.NO_NAME) < lines.size();
     }
 
@@ -273,14 +273,14 @@ final class Evidence implements Clues {
                 boolean isLarge = outweighs(line, -1) || outweighs(line, 1);
                 boolean isSetApart = line.hasAny(Sign.BOLD, Sign.PARENT, Sign.APART_AT_END, Sign.ABOVE_ORDER)
                         || (areNamelessRare && line.has(Sign.NO_NAME) && line.has(Sign.SPARSE));
-                line.set(Sign.LARGE, isLarge && !line.has(Sign.OWN_NAMES) && !isBeyondItsRows(line));
+                line.set(Sign.LARGE, isLarge && !line.has(Sign.OWN_NAMES) && !exceedsAllRows(line));
                 line.set(Sign.SMALL, !isLarge && !isSetApart);
             }
         }
     }
 
     /** Whether a first line with only a word of totals to show has far more than all rows, so that they can't take its place. */
-    private boolean isBeyondItsRows(Line line) {
+    private boolean exceedsAllRows(Line line) {
         if (!line.has(Sign.NAMED)
                 || !line.has(Sign.AT_START)
                 || !line.has(Sign.TOTAL_AMONG_WORDS)
@@ -343,7 +343,7 @@ final class Evidence implements Clues {
         int figures = 0;
         for (int at = lines.size() - 1; at >= 0; at--) {
             figures += body.hasAmount(lines.get(at)) ? 1 : 0;
-            isLast &= figures <= 2 * Places.MAX_LAST_BLOCK
+            isLast &= figures <= 2 * PositionSigns.MAX_LAST_BLOCK
                     && (!lines.get(at).isUsual() || lines.get(at).odds(Role.SUM) > 0);
             lines.get(at).set(Sign.BELOW_SUM, isLast && lines.get(at).has(Sign.BELOW_SUM));
         }
@@ -359,7 +359,7 @@ final class Evidence implements Clues {
         if (hasAllAbove
                 && lines.get(last.line()).has(Sign.TOTAL_WORD)
                 && below.stream().filter(Line::isUsual).count()
-                        <= Math.min(Places.MAX_LAST_BLOCK, (last.line() - last.first()) / 2)
+                        <= Math.min(PositionSigns.MAX_LAST_BLOCK, (last.line() - last.first()) / 2)
                 && below.stream()
                         .noneMatch(line ->
                                 line.has(Sign.NAMED) && body.shape.identifying().size() > 1)) {

@@ -61,7 +61,7 @@ final class LineDoubts {
 
     /** Whether the signs that a row has so far raise a question. */
     static boolean isAskedAbout(Line row) {
-        return !row.isLabelled() && isDoubtful(row) && ofRow(row) != null;
+        return !row.isLabelled() && isDoubtful(row) && topicOfRow(row) != null;
     }
 
     /** Other names above further figures may begin another table. One answer holds for the file. */
@@ -77,7 +77,7 @@ final class LineDoubts {
             if (line.has(Sign.NO_VALUES)
                     && !line.isFixed
                     && !line.hasAny(Sign.LONE, Sign.NOTE_MARK, Sign.MARKS, Sign.NO_NAME, Sign.CAPTIONS, Sign.STAND_IN)
-                    && isApart(start(line))) {
+                    && isApart(startOfBlock(line))) {
                 candidates.addAll(List.of(line, lines.get(at + 1)));
             }
         }
@@ -88,7 +88,7 @@ final class LineDoubts {
                 Question question =
                         LineQuestions.secondTable(names.line(), names.texts(), Body.keys(names), Advice.LEAVE_OUT);
                 if (decisions.decide(question, Decisions.KEEP).equals(Decisions.LEAVE_OUT)) {
-                    lines.subList(start(candidates.get(at)).index, lines.size()).stream()
+                    lines.subList(startOfBlock(candidates.get(at)).index, lines.size()).stream()
                             .filter(line -> !line.isFixed)
                             .forEach(line -> line.fix(Role.NOTE));
                 }
@@ -98,7 +98,7 @@ final class LineDoubts {
     }
 
     /** The first of the lines without values that end with one. */
-    private Line start(Line line) {
+    private Line startOfBlock(Line line) {
         int at = line.index;
         while (at > 0
                 && line.index - at < Body.LAST_ROWS
@@ -125,7 +125,7 @@ final class LineDoubts {
     }
 
     /** Returns whether lines were left out, so that the others must be read again. */
-    boolean settleParts() throws IOException {
+    boolean leaveOutParts() throws IOException {
         Parts parts = Parts.in(body);
         if (parts.lines().isEmpty()
                 || StatedSums.hasTrueTotal(body)
@@ -191,7 +191,7 @@ final class LineDoubts {
      * A large row without a group has the same numbers as a total of more than the table lists, so an answer holds only for these labels.
      * That row is the likelier one, except beside a ranking.
      */
-    private Question aboutWider(List<Line> lines) throws IOException {
+    private Question aboutWiderTotals(List<Line> lines) throws IOException {
         String scope = Decisions.scope(
                 Stream.concat(Stream.of(body.frame.scope()), lines.stream().flatMap(body::words))
                         .toList());
@@ -217,7 +217,7 @@ final class LineDoubts {
 
     private void settle(Lines topic, List<Line> lines) throws IOException {
         boolean areRows = topic == Lines.NAMES || topic == Lines.HIGHLIGHTED || topic == Lines.WHOLE;
-        Question question = topic == Lines.UNPROVEN ? aboutWider(lines) : question(topic, lines, !areRows);
+        Question question = topic == Lines.UNPROVEN ? aboutWiderTotals(lines) : question(topic, lines, !areRows);
         if (topic == Lines.SUMS && MissingNames.mayBeRows(body, lines)) {
             question = question.withoutRecommendation();
         }
@@ -259,24 +259,24 @@ final class LineDoubts {
             return Optional.empty();
         }
         if (line.has(Sign.WIDER) && line.margin > CLEAR_ROW) {
-            return Optional.ofNullable(ofLabelledRow(line)).or(() -> Optional.of(Lines.UNPROVEN));
+            return Optional.ofNullable(topicOfLabelled(line)).or(() -> Optional.of(Lines.UNPROVEN));
         }
         return Optional.ofNullable(
                 switch (line.role) {
-                    case ROW -> line.isLabelled() ? ofLabelledRow(line) : isDoubtful(line) ? ofRow(line) : null;
-                    case SUM -> ofSum(line);
+                    case ROW -> line.isLabelled() ? topicOfLabelled(line) : isDoubtful(line) ? topicOfRow(line) : null;
+                    case SUM -> topicOfSum(line);
                     case HEADING -> isDoubtful(line) || mayBeRow(line) ? Lines.HEADINGS : null;
-                    case NOTE -> ofNote(line);
+                    case NOTE -> topicOfNote(line);
                 });
     }
 
     /** Where one "… total" is a proven sum, another one may be the sum of rows that lie apart. */
-    private @Nullable Lines ofLabelledRow(Line line) {
+    private @Nullable Lines topicOfLabelled(Line line) {
         boolean isName = line.hasAny(Sign.USUAL_NAME, Sign.OWN_NAMES) || !line.has(Sign.TOTAL_AMONG_WORDS);
         return hasNamedSums && !isName && body.hasAmount(line) ? Lines.NAMES : null;
     }
 
-    private static @Nullable Lines ofRow(Line line) {
+    private static @Nullable Lines topicOfRow(Line line) {
         if (line.hasAny(Sign.STATISTIC_WORD, Sign.APART_AT_END, Sign.BELOW_TOTAL, Sign.NO_NAME)) {
             return Lines.NAMES;
         }
@@ -286,7 +286,7 @@ final class LineDoubts {
         return line.has(Sign.ABOVE_ORDER) ? Lines.WHOLE : null;
     }
 
-    private @Nullable Lines ofSum(Line line) {
+    private @Nullable Lines topicOfSum(Line line) {
         if (line.has(Sign.INTERLEAVED)) {
             return Lines.SUMS;
         }
@@ -325,7 +325,7 @@ final class LineDoubts {
                 Sign.LIKE_HEADINGS);
     }
 
-    private @Nullable Lines ofNote(Line line) {
+    private @Nullable Lines topicOfNote(Line line) {
         if (line.has(Sign.ZEROS)) {
             return Lines.BLANK;
         }

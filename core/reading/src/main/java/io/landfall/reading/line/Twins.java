@@ -74,7 +74,7 @@ final class Twins {
                 .forEach(alike -> alike.forEach(line -> barred.set(line.index)));
         barred.andNot(twins.needed);
         List<Line> amounts = body.where(body::hasAmount);
-        if (amounts.size() <= 1 + Places.MAX_LAST_BLOCK) {
+        if (amounts.size() <= 1 + PositionSigns.MAX_LAST_BLOCK) {
             // A table of one row has no other sums to compare its total with.
             amounts.stream().limit(2).forEach(line -> barred.clear(line.index));
         }

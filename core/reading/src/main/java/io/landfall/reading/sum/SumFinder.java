@@ -51,14 +51,14 @@ public final class SumFinder {
 
     private final Figures figures;
     private final Clues clues;
-    private final int[] all;
+    private final int[] withAmounts;
 
     /** The evidence of each line that is a sum so far. */
     private final Map<Integer, Double> sums = new HashMap<>();
 
-    private final Map<Integer, double[]> ofParts = new HashMap<>();
+    private final Map<Integer, double[]> sumsOfParts = new HashMap<>();
     private final List<Found> found = new ArrayList<>();
-    private int[] open;
+    private int[] remaining;
     private double leadOfHeads;
     private int depth;
 
@@ -70,9 +70,9 @@ public final class SumFinder {
     private SumFinder(Figures figures, Clues clues) {
         this.figures = figures;
         this.clues = clues;
-        this.all = linesWithAmounts(figures, clues);
-        this.open = all;
-        boolean hasFound = all.length > 1;
+        this.withAmounts = linesWithAmounts(figures, clues);
+        this.remaining = withAmounts;
+        boolean hasFound = withAmounts.length > 1;
         while (hasFound && depth++ < MAX_LEVELS) {
             hasFound = search();
         }
@@ -84,7 +84,7 @@ public final class SumFinder {
             return List.of(); // a sum without a hint has the time of its parts
         }
         BitSet chance = new BitSet();
-        Clues rest = new Without(clues, chance);
+        Clues rest = new WithKnownRows(clues, chance);
         List<Sum> likely = List.of();
         for (int attempt = 0; attempt < 3; attempt++) {
             List<Sum> weighed = new SumFinder(figures, chance.isEmpty() ? clues : rest).weighed();
@@ -120,7 +120,7 @@ public final class SumFinder {
                 && IntStream.range(0, figures.size()).anyMatch(line -> clues.hint(line) >= Clues.HINTED);
     }
 
-    private record Without(Clues clues, BitSet rows) implements Clues {
+    private record WithKnownRows(Clues clues, BitSet rows) implements Clues {
         @Override
         public double hint(int line) {
             return rows.get(line) ? Double.NEGATIVE_INFINITY : clues.hint(line);
@@ -154,7 +154,7 @@ public final class SumFinder {
 
     /** Searches one level, in the usual way first. Returns whether it had a sum. */
     private boolean search() {
-        Level level = new Level(figures, open, line -> false, ofParts);
+        Level level = new Level(figures, remaining, line -> false, sumsOfParts);
         Matches matches = matches(level, new BitSet());
         // A sum of sums that is only near may become exact, when a further sum among its parts is found.
         Predicate<Match> isSettled = match -> match.agreement().exact() > 0
@@ -169,8 +169,8 @@ public final class SumFinder {
         }
         // A wrong subtotal or a mean must not hide the total behind it.
         IntPredicate isClaim = line -> !sums.containsKey(line) && Clues.PRIOR + clues.hint(line) > 0;
-        if (hasHints(figures, clues) && IntStream.of(open).anyMatch(isClaim)) {
-            Level without = new Level(figures, open, isClaim, ofParts);
+        if (hasHints(figures, clues) && IntStream.of(remaining).anyMatch(isClaim)) {
+            Level without = new Level(figures, remaining, isClaim, sumsOfParts);
             if (take(without, matches(without, new BitSet()).best(leadOfHeads > 0, match -> true), isClaim)) {
                 return true;
             }
@@ -198,7 +198,7 @@ public final class SumFinder {
                 found.add(new Found(
                         line, parts, true, true, false, agreement.get().evidence(), depth));
                 sums.put(line, agreement.get().evidence());
-                open = IntStream.of(open)
+                remaining = IntStream.of(remaining)
                         .filter(other -> other != parts[0] && other != parts[1])
                         .toArray();
                 return true;
@@ -212,10 +212,10 @@ public final class SumFinder {
         BitSet outermost = new BitSet();
         found.forEach(sum -> outermost.set(sum.line < sum.parts[0] ? sum.parts[sum.parts.length - 1] : sum.parts[0]));
         sums.keySet().forEach(outermost::clear);
-        int[] lines = IntStream.concat(IntStream.of(open), outermost.stream())
+        int[] lines = IntStream.concat(IntStream.of(remaining), outermost.stream())
                 .sorted()
                 .toArray();
-        Level level = new Level(figures, lines, outermost::get, ofParts);
+        Level level = new Level(figures, lines, outermost::get, sumsOfParts);
         BitSet known = (BitSet) outermost.clone();
         sums.keySet().forEach(known::set);
         double least = MIN_BEYOND + Math.log10(known.cardinality());
@@ -258,7 +258,7 @@ public final class SumFinder {
                     .toArray();
             if (parts.length > 0) {
                 IntStream.of(parts).forEach(taken::set);
-                ofParts.putIfAbsent(line, level.sums(match.place(), match.from(), match.to()));
+                sumsOfParts.putIfAbsent(line, level.sums(match.place(), match.from(), match.to()));
                 boolean isExact = match.agreement().missed() == 0;
                 boolean isRare = isExact && parts.length >= MIN_PARTS_OF_RARE && isRare(match.agreement());
                 found.add(new Found(line, parts, isExact, false, isRare, match.evidence(), depth));
@@ -268,13 +268,13 @@ public final class SumFinder {
             return false;
         }
         found.forEach(sum -> sums.merge(sum.line, sum.evidence, Math::max));
-        open = IntStream.of(open).filter(line -> !taken.get(line)).toArray();
+        remaining = IntStream.of(remaining).filter(line -> !taken.get(line)).toArray();
         return true;
     }
 
     /** Each line could have been the sum of a run of any such length. */
     private boolean isRare(Level.Agreement agreement) {
-        double tries = (double) all.length * (all.length - MIN_PARTS_OF_RARE);
+        double tries = (double) withAmounts.length * (withAmounts.length - MIN_PARTS_OF_RARE);
         return agreement.exact() > 0 && agreement.evidence() - Math.log10(tries) >= RARE;
     }
 
@@ -282,30 +282,30 @@ public final class SumFinder {
         if (found.isEmpty()) {
             return List.of();
         }
-        long uncovered = IntStream.of(open)
+        long uncovered = IntStream.of(remaining)
                 .filter(line -> !sums.containsKey(line))
                 .mapToLong(figures::rows)
                 .sum();
         double sparseness =
                 uncovered == 0 && found.size() > 1 ? -OF_FULL_COVER : Math.log10(1 + (double) uncovered / found.size());
-        double cover = Math.max(0, 1 - (double) uncovered / all.length);
+        double cover = Math.max(0, 1 - (double) uncovered / withAmounts.length);
         double most = SUPPORT + SUPPORT_OF_COVER * (2 * cover - 1);
         double[] together = new double[2];
         Set<Integer> counted = new HashSet<>();
         Map<Integer, Double> fromAbove = new HashMap<>();
         Map<Integer, Integer> depths = new HashMap<>();
         for (Found sum : found) {
-            together[kind(sum)] += counted.add(figures.hash(sum.line)) ? support(sum, sparseness) : 0;
+            together[group(sum)] += counted.add(figures.hash(sum.line)) ? support(sum, sparseness) : 0;
             depths.putIfAbsent(sum.line, sum.depth);
             // A sum of sums agrees only if the parts of those are left out.
             IntStream.of(sum.parts)
                     .filter(part -> depths.getOrDefault(part, sum.depth) < sum.depth)
-                    .forEach(part -> fromAbove.put(part, own(sum, sparseness) + clues.hint(sum.line)));
+                    .forEach(part -> fromAbove.put(part, ownEvidence(sum, sparseness) + clues.hint(sum.line)));
         }
         Map<Found, Double> evidence = new HashMap<>();
         for (Found sum : found) {
-            double others = together[kind(sum)] - support(sum, sparseness);
-            double supported = own(sum, sparseness)
+            double others = together[group(sum)] - support(sum, sparseness);
+            double supported = ownEvidence(sum, sparseness)
                     + Math.min(most, Math.max(0, Math.max(others, fromAbove.getOrDefault(sum.line, 0.0))));
             evidence.put(sum, sum.isRare ? Math.max(OF_DOUBT, supported) : supported);
         }
@@ -313,18 +313,18 @@ public final class SumFinder {
     }
 
     /** Plain sums support plain ones, and those with a hint each other. */
-    private int kind(Found sum) {
+    private int group(Found sum) {
         return clues.hint(sum.line) >= Clues.HINTED ? 1 : 0;
     }
 
-    private double own(Found sum, double sparseness) {
-        boolean isAtEnd = sum.line == all[0] || sum.line == all[all.length - 1];
-        return sum.evidence + (kind(sum) == 1 ? 0 : (isAtEnd ? AT_END : 0) - sparseness);
+    private double ownEvidence(Found sum, double sparseness) {
+        boolean isAtEnd = sum.line == withAmounts[0] || sum.line == withAmounts[withAmounts.length - 1];
+        return sum.evidence + (group(sum) == 1 ? 0 : (isAtEnd ? AT_END : 0) - sparseness);
     }
 
     private double support(Found sum, double sparseness) {
         boolean isBareCopy = sum.parts.length == 1 && !clues.mayRepeat(sum.line);
-        return isBareCopy ? 0 : Math.max(0, sum.evidence + (kind(sum) == 1 ? 0.5 : -sparseness));
+        return isBareCopy ? 0 : Math.max(0, sum.evidence + (group(sum) == 1 ? 0.5 : -sparseness));
     }
 
     /** A sum covers what its outer parts cover. */

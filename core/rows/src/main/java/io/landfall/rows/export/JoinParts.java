@@ -5,7 +5,7 @@ import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.sender.Senders;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.storage.CuratedPart;
 import io.landfall.rows.storage.FooterRows;
 import io.landfall.rows.storage.SnappyPageCompressor;
@@ -59,7 +59,7 @@ public final class JoinParts implements JoinedRows {
     public JoinParts(Hdfs hdfs, DatasetContract contract, List<CountingFile> counting) throws IOException {
         this.hdfs = hdfs;
         this.senders = contract.senders();
-        this.shape = new RowShape(new Rules(contract));
+        this.shape = new RowShape(new RelationRules(contract));
         this.hasSql = contract.sql().isPresent();
         for (CountingFile file : counting) {
             files.put(file.entry().file().key(), file);

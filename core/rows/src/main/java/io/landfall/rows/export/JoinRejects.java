@@ -5,7 +5,7 @@ import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.storage.ResultParquet;
 import io.landfall.rows.stored.OrderedRows;
 import io.landfall.rows.stored.RowShape;
@@ -74,7 +74,7 @@ public record JoinRejects(Hdfs hdfs, DatasetContract contract, List<CountingFile
             return List.of();
         }
         OrderedRows rows =
-                new OrderedRows(hdfs, new RowShape(new Rules(contract)), entries, Part.Kind.QUARANTINE, MEMORY);
+                new OrderedRows(hdfs, new RowShape(new RelationRules(contract)), entries, Part.Kind.QUARANTINE, MEMORY);
         Map<String, PrimitiveType> types = JoinedColumn.types(
                 List.of(COLUMNS.get(1), text("column", "Column"), text("rule", "Rule"), text("reason", "Reason")));
         Map<String, Reason> first = new TreeMap<>();
@@ -99,7 +99,7 @@ public record JoinRejects(Hdfs hdfs, DatasetContract contract, List<CountingFile
     public long copy(RowWriter writer) throws IOException {
         List<LedgerEntry> entries = files.stream().map(CountingFile::entry).toList();
         OrderedRows rows =
-                new OrderedRows(hdfs, new RowShape(new Rules(contract)), entries, Part.Kind.QUARANTINE, MEMORY);
+                new OrderedRows(hdfs, new RowShape(new RelationRules(contract)), entries, Part.Kind.QUARANTINE, MEMORY);
         Map<String, PrimitiveType> types = JoinedColumn.types(COLUMNS);
         long count = 0;
         for (int file = 0; file < files.size(); file++) {

@@ -92,23 +92,23 @@ final class AuditedSearch {
     }
 
     Inspection inspect(List<Container.Entry> data, Decisions decisions) throws IOException {
-        Reading first = read(data, decisions);
+        Reading first = searchAndAudit(data, decisions);
         List<Finding> rows = first.faults(Finding.Kind.LOST_ROWS).stream()
                 .filter(fault -> fault.lines().stream()
                         .noneMatch(line ->
                                 LineDecisions.has(lines(decisions, fault).weighed(), line)))
                 .toList();
         if (rows.isEmpty() || !decisions.policy().findsLayout()) {
-            return asked(data, first, rows).inspection();
+            return askAboutLost(data, first, rows).inspection();
         }
-        Reading second = read(data, constrained(decisions.again(), rows, LineDecisions::mustBeRows));
+        Reading second = searchAndAudit(data, addLines(decisions.again(), rows, LineDecisions::mustBeRows));
         boolean passes = second.audit.orElseThrow().faults().size()
                 <= first.audit.orElseThrow().faults().size() - rows.size();
-        return (passes ? asked(data, second, rows) : asked(data, first, List.of())).inspection();
+        return (passes ? askAboutLost(data, second, rows) : askAboutLost(data, first, List.of())).inspection();
     }
 
     /** Searches and audits once. */
-    private Reading read(List<Container.Entry> data, Decisions decisions) throws IOException {
+    private Reading searchAndAudit(List<Container.Entry> data, Decisions decisions) throws IOException {
         LayoutSearch search = new LayoutSearch(contract, container, rangeBytes, decisions);
         try {
             return audited(search.inspect(data), decisions);
@@ -127,7 +127,7 @@ final class AuditedSearch {
     }
 
     /** Asks about lost lines. The rows are those that this reading had to take. */
-    private Reading asked(List<Container.Entry> data, Reading reading, List<Finding> rows) throws IOException {
+    private Reading askAboutLost(List<Container.Entry> data, Reading reading, List<Finding> rows) throws IOException {
         Decisions decisions = reading.decisions;
         List<Finding> doubts = reading.faults(Finding.Kind.LOST_ROWS, Finding.Kind.LOST);
         if (doubts.isEmpty()
@@ -141,13 +141,13 @@ final class AuditedSearch {
         Decisions next = decisions;
         Inspection found = reading.found;
         if (!leavesOut) {
-            next = constrained(decisions.again(), rows, LineDecisions::mustBeRows);
-            constrained(next, doubts, LineDecisions::mustBeRows);
+            next = addLines(decisions.again(), rows, LineDecisions::mustBeRows);
+            addLines(next, doubts, LineDecisions::mustBeRows);
             found = new LayoutSearch(contract, container, rangeBytes, next).inspect(data);
             next.given(question);
         }
         if (isAnswered) {
-            constrained(next, doubts, leavesOut ? LineDecisions::answered : LineDecisions::kept);
+            addLines(next, doubts, leavesOut ? LineDecisions::answered : LineDecisions::kept);
             found = found.pinning(next.used(), question.id()::equals);
             for (Message note : next.notes()) {
                 found = note.code().equals("reading.answered") && !found.notes().contains(note)
@@ -178,8 +178,7 @@ final class AuditedSearch {
                 LineQuestions.Lines.LOST, Decisions.scope(keys), Phrases.some(named, count), Advice.LEAVE_OUT);
     }
 
-    private static Decisions constrained(
-            Decisions decisions, List<Finding> faults, Function<LineDecisions, BitSet> set) {
+    private static Decisions addLines(Decisions decisions, List<Finding> faults, Function<LineDecisions, BitSet> set) {
         faults.forEach(fault ->
                 fault.lines().forEach(line -> LineDecisions.add(set.apply(lines(decisions, fault)), line)));
         return decisions;

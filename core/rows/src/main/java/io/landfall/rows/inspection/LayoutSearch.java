@@ -190,7 +190,7 @@ final class LayoutSearch {
             RecordScanner scanner = TableRanges.scanned(text, body, seekable ? rangeBytes : Long.MAX_VALUE);
             RecordScanner.Scanned scanned = scanner.finish();
             Table table = finder.ofText(entry.number(), matched, text.grid(body), scanner.blankLines(), false);
-            compare(entry, table, TableFinder.without(text.grid(body), table.lines()));
+            compare(entry, table, TableFinder.withoutSkipped(text.grid(body), table.lines()));
             tables.addText(entry.name(), text, table, matched.head().frame().names(), scanned, seekable);
             TitleParameters.add(parameters, matched.parameters(), contract);
         }

@@ -36,7 +36,7 @@ public record Revision(List<String> stem, int marks, int number, int copy) {
     public static boolean corrects(Version one, Version other) {
         if (one.stored().file().wasCollected()
                 || other.stored().file().wasCollected()
-                || Rules.areOfTwoSenders(one, other)) {
+                || RelationRules.areOfTwoSenders(one, other)) {
             return false;
         }
         Revision mine = of(one.name());

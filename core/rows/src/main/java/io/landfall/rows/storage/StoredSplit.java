@@ -15,7 +15,7 @@ import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.parsing.RangeContext;
 import io.landfall.rows.parsing.UnitSplit;
 import io.landfall.rows.profile.FiguresSampler;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.storage.WriteBehind.PendingFile;
 import io.landfall.rows.stored.RowShape;
 import io.landfall.rows.stored.SummariseRows;
@@ -120,7 +120,7 @@ public final class StoredSplit {
         RangeContext context = batch.context();
         StoredFile of = file;
         if (of == null) {
-            shape = shape == null ? new RowShape(new Rules(context.contract())) : shape;
+            shape = shape == null ? new RowShape(new RelationRules(context.contract())) : shape;
             of = new StoredFile(context.file().file(), context.contract(), shape);
             file = of;
             files.add(of);

@@ -13,7 +13,7 @@ import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.BitSet;
@@ -38,7 +38,7 @@ public final class RowShape {
     private static final long YEAR_SEED = RowHashes.mix(-1);
     private static final Pattern ROW_NUMBER = Pattern.compile("(?iu)(#|№|(№ ?)?п/?п|no|(lfd\\.? ?)?nr|pos|row)\\.?");
 
-    private final Rules rules;
+    private final RelationRules rules;
     private final DatasetContract contract;
     private final Map<String, Retyping> declared = new LinkedHashMap<>();
     private final List<String> names;
@@ -49,7 +49,7 @@ public final class RowShape {
     private final List<String> labels;
     private final Optional<String> time;
 
-    public RowShape(Rules rules) {
+    public RowShape(RelationRules rules) {
         this.rules = rules;
         this.contract = rules.contract();
         TotalRules totals = TotalRules.of(contract);
@@ -161,7 +161,7 @@ public final class RowShape {
         return time.isPresent();
     }
 
-    public Rules rules() {
+    public RelationRules rules() {
         return rules;
     }
 

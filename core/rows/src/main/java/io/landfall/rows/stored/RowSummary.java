@@ -1,7 +1,7 @@
 package io.landfall.rows.stored;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,7 @@ public record RowSummary(
 
     /** The same when validation has rejected the rows that repeat a key, in all splits of the file. */
     public RowSummary validated(DatasetContract by) {
-        return keys.filter(own -> !own.distinct() && SummariseRows.isKeyValidated(new Rules(by)))
+        return keys.filter(own -> !own.distinct() && SummariseRows.isKeyValidated(new RelationRules(by)))
                 .map(own ->
                         new RowSummary(contract, months, Optional.of(new Keys(own.bounds(), true)), delivery, edges))
                 .orElse(this);

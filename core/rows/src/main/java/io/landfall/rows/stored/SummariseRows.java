@@ -3,7 +3,7 @@ package io.landfall.rows.stored;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.series.By;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +103,7 @@ public final class SummariseRows {
     }
 
     /** Whether validation rejects the rows that repeat the key of these rules. */
-    static boolean isKeyValidated(Rules rules) {
+    static boolean isKeyValidated(RelationRules rules) {
         return rules.contract().preprocess().isEmpty()
                 && rules.key().stream().noneMatch(rules.contract().reading().signs()::containsKey)
                 && rules.contract().fileRules().keys().contains(rules.key());

@@ -28,7 +28,7 @@ import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.Reprocessing;
 import io.landfall.rows.cell.AlikeTexts;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.validation.RowValidator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,7 +91,7 @@ public final class MergeSpellings implements Handler {
         contracts.latest();
         DatasetContract contract = contracts.of(order.dataset(contracts)).orElseThrow();
         Merge merge = read(order, contract);
-        StoredVersionRows rows = new StoredVersionRows(hdfs, new Rules(contract));
+        StoredVersionRows rows = new StoredVersionRows(hdfs, new RelationRules(contract));
         List<FileRef> files = new ArrayList<>();
         Map<String, List<Version>> byPath = active(hdfs, contract.dataset()).stream()
                 .collect(Collectors.groupingBy(Version::path, LinkedHashMap::new, Collectors.toList()));

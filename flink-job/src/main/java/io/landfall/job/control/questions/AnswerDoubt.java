@@ -27,7 +27,7 @@ import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.KeepCorrections;
 import io.landfall.job.ledger.log.Committed;
 import io.landfall.rows.hdfs.Hdfs;
-import io.landfall.rows.series.Rules;
+import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -202,7 +202,7 @@ final class AnswerDoubt {
                         order,
                         cause,
                         () -> commits.read(contract.dataset(), DatasetState::doubted).stream()
-                                .sorted(new Rules(contract).order())
+                                .sorted(new RelationRules(contract).order())
                                 .map(version -> new Step.Review(
                                         version.id(), LastingDoubts.of(all, version.name(), version.sender())))
                                 .filter(review -> review.lasting().get(doubt.topic()) == choice)

@@ -92,7 +92,7 @@ public final class FormFormulas {
     public List<String> columns() {
         return numbers(rules.contract()).stream()
                 .filter(column -> measures.contains(column)
-                        || !having(Over.COLUMNS, column).isEmpty())
+                        || !formulasFor(Over.COLUMNS, column).isEmpty())
                 .toList();
     }
 
@@ -101,14 +101,14 @@ public final class FormFormulas {
         Set<String> found = new HashSet<>(Set.of(column));
         for (int depth = 0; depth < MAX_DEPTH; depth++) {
             for (String known : List.copyOf(found)) {
-                having(Over.COLUMNS, known)
+                formulasFor(Over.COLUMNS, known)
                         .forEach(formula -> found.addAll(formula.inputs().values()));
             }
         }
         return measures.stream().filter(found::contains).toList();
     }
 
-    private List<FormFormula> having(Over over, String target) {
+    private List<FormFormula> formulasFor(Over over, String target) {
         return all.stream()
                 .filter(formula -> formula.over() == over && formula.target().equals(target))
                 .toList();
@@ -120,8 +120,8 @@ public final class FormFormulas {
      */
     public List<FormFormula> at(String line, String column) {
         boolean isAmount = measures.contains(column) && rules.measure(column).summary() != Measure.Summary.MEAN;
-        List<FormFormula> down = isAmount ? having(Over.LINES, line) : List.of();
-        List<FormFormula> across = having(Over.COLUMNS, column);
+        List<FormFormula> down = isAmount ? formulasFor(Over.LINES, line) : List.of();
+        List<FormFormula> across = formulasFor(Over.COLUMNS, column);
         if (unsummed.contains(line)) {
             List<FormFormula> comparing =
                     across.stream().filter(formula -> !formula.isSum()).toList();

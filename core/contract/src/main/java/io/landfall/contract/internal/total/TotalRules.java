@@ -159,12 +159,12 @@ public final class TotalRules {
             return Total.first(measure, sender, rows);
         }
         return takesLast(measure, unit)
-                ? new Total(measure.summary() == Measure.Summary.MEAN, Map.of(rivals(measure, sender, rows), rows))
+                ? new Total(measure.summary() == Measure.Summary.MEAN, Map.of(groupOfLast(measure, sender, rows), rows))
                 : Total.plain(measure, rows);
     }
 
     /** Equal for the rows of which only the last count. A year to date is never that of snapshots, so its time is in microseconds. */
-    private static String rivals(Measure measure, String sender, Total.Part rows) {
+    private static String groupOfLast(Measure measure, String sender, Total.Part rows) {
         if (!measure.isYearToDate()) {
             return sender;
         }

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a contract says about the relation of its files. Without a series, the properties of 1.0 and 1.1 are presets. */
-public final class Rules {
+public final class RelationRules {
     private final DatasetContract contract;
     private final List<String> key;
     private final ZoneId zone;
@@ -35,7 +35,7 @@ public final class Rules {
     private final Optional<Recording> recording;
     private final Comparator<Version> order;
 
-    public Rules(DatasetContract contract) {
+    public RelationRules(DatasetContract contract) {
         this.contract = contract;
         List<List<String>> keys = contract.fileRules().keys();
         this.key = sameKey()
@@ -128,11 +128,11 @@ public final class Rules {
 
     /** Whether the key of any file may end a row without an answer, here or in a target. */
     public boolean keysMayEndRows() {
-        return hasSeries() ? !key.isEmpty() : sameKey().isPresent() || guardsKeys();
+        return hasSeries() ? !key.isEmpty() : sameKey().isPresent() || keysSpanSenders();
     }
 
     /** Whether a key of one sender can end a row of another. */
-    public boolean guardsKeys() {
+    public boolean keysSpanSenders() {
         Senders senders = contract.senders();
         boolean isUnique = hasSeries()
                 ? is(Kind.OVERLAPPING)
@@ -183,7 +183,7 @@ public final class Rules {
     }
 
     /** The time at which one version ends and the other begins, if both have other times as well. */
-    public static Optional<LocalDateTime> meeting(Version one, Version other) {
+    public static Optional<LocalDateTime> sharedBoundary(Version one, Version other) {
         return one.facts()
                 .span()
                 .flatMap(mine -> other.facts()
@@ -213,7 +213,7 @@ public final class Rules {
     }
 
     /** Whether one version is a corrected copy of another by their names, and by so many rows that they share. */
-    public boolean corrects(Version one, Version other, long shared) {
+    public boolean isCorrectedCopy(Version one, Version other, long shared) {
         return hasSeries() && 2 * shared > one.stored().rows() && Revision.corrects(one, other);
     }
 
@@ -235,7 +235,7 @@ public final class Rules {
     }
 
     /** Whether a correction outlasts its version. */
-    public boolean keeps(CorrectedRow row) {
+    public boolean keepsCorrection(CorrectedRow row) {
         return hasSeries() || row.hasReason();
     }
 
@@ -268,12 +268,12 @@ public final class Rules {
                         .isPresent();
     }
 
-    public By pairs() {
+    public By pairsBy() {
         return key.isEmpty() ? By.VALUES : By.KEY;
     }
 
     /** The pairs in which one row may count in place of the other. */
-    public By updates() {
+    public By updatesBy() {
         return key.isEmpty() ? By.LABELS : By.KEY;
     }
 

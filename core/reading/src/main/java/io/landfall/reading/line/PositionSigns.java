@@ -15,7 +15,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Gives each line the signs of its place among the others. They do not depend on any reading, and are given once. */
-final class Places {
+final class PositionSigns {
     /** The most lines with figures that stand apart at the end of a table. */
     static final int MAX_LAST_BLOCK = 4;
 
@@ -28,26 +28,26 @@ final class Places {
     private final List<Line> lines;
     private final Figures figures;
 
-    private Places(Body body) {
+    private PositionSigns(Body body) {
         this.body = body;
         this.lines = body.lines;
         this.figures = body.figures;
     }
 
     static void sign(Body body) {
-        Places places = new Places(body);
-        places.dropUsualGapsInNames();
-        places.dropUsualLooks();
-        body.lines.forEach(places::compareWithNeighbours);
+        PositionSigns signs = new PositionSigns(body);
+        signs.dropCommonLackOfNames();
+        signs.dropCommonLooks();
+        body.lines.forEach(signs::compareWithNeighbours);
         Statistics.signWords(body);
-        places.signEnds();
-        places.signBelowTable();
-        places.signLastNotes();
-        places.confirmLastRows();
+        signs.signEnds();
+        signs.signBelowTable();
+        signs.signLastNotes();
+        signs.confirmLastRows();
     }
 
     /** What most lines lack sets none of them apart. */
-    private void dropUsualGapsInNames() {
+    private void dropCommonLackOfNames() {
         boolean isBelowTotal = false;
         for (Line line : lines.subList(lastIndexOf(line -> line.isUsual() && line.has(Sign.NAMED)) + 1, lines.size())) {
             // The tax below the last total continues no row.
@@ -66,7 +66,7 @@ final class Places {
     }
 
     /** Nor does what most lines have. */
-    private void dropUsualLooks() {
+    private void dropCommonLooks() {
         int all = lines.size();
         boolean areBold = 10 * body.count(Sign.BOLD) > 7L * all;
         boolean areSpaced = 2 * body.count(Sign.AFTER_GAP) > all && all > 4;
@@ -105,7 +105,7 @@ final class Places {
                 !shareAColumn(line, below)
                         && body.hasAmount(line)
                         && body.hasAmount(below)
-                        && (isBoldParent || numbers(line, below)));
+                        && (isBoldParent || isNumberedParent(line, below)));
         if (isBoldParent) {
             // Such heads are alike whatever cells they fill.
             line.look = List.of(line.depth, line.has(Sign.VALUES)).hashCode();
@@ -153,7 +153,7 @@ final class Places {
     }
 
     /** Whether the number of a line begins that of another, as "2. Roof" and "2.1 Tiles" do. */
-    private boolean numbers(Line line, Line below) {
+    private boolean isNumberedParent(Line line, Line below) {
         String number = body.holds(line) ? body.label(line).split("\\.?(\\h|$)", 2)[0] : "";
         return number.matches("[\\d.]+")
                 && body.holds(below)
@@ -194,7 +194,7 @@ final class Places {
                 .limit(RowLabels.MAX_IN_ORDER)
                 .filter(body::holds)
                 .toList();
-        amounts.get(0).set(Sign.ABOVE_ORDER, isAboveOrder(first) && !isLow(first));
+        amounts.get(0).set(Sign.ABOVE_ORDER, isAboveOrder(first) && !startsInLowestQuarter(first));
         for (Line end : List.of(amounts.get(0), amounts.get(amounts.size() - 1))) {
             // A first row that only lacks one of its texts is too common.
             boolean isPlain = end == amounts.get(0)
@@ -211,7 +211,7 @@ final class Places {
     }
 
     /** Whether the first line is in the lowest quarter of each column, as no total or mean is. */
-    private boolean isLow(List<Line> first) {
+    private boolean startsInLowestQuarter(List<Line> first) {
         return IntStream.range(0, figures.columns()).allMatch(column -> {
             double own = figures.value(first.get(0).index, column);
             long lower = first.stream()
@@ -259,7 +259,7 @@ final class Places {
         Map<Integer, Set<Integer>> namesByWord = new HashMap<>();
         candidates.forEach(line ->
                 namesByWord.computeIfAbsent(line.word, any -> new HashSet<>()).add(line.allNames));
-        int lastUsual = new Places(body).lastIndexOf(Line::isUsual);
+        int lastUsual = new PositionSigns(body).lastIndexOf(Line::isUsual);
         for (Line line : candidates) {
             Line above = lines.get(Math.max(0, line.index - 1));
             boolean isAmongRows = line.index < lastUsual
