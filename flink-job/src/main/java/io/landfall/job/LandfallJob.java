@@ -65,7 +65,7 @@ public final class LandfallJob {
         env.setParallelism(settings.count(Setting.PARALLELISM));
         Pipeline.Ends ends = new Pipeline.Ends(
                 new InboxSource(job, contracts),
-                new RawSource(job),
+                handOver -> new RawSource(job, handOver),
                 CommandSource.from(kafka),
                 EventSink.to(kafka, contracts));
         Pipeline.define(env, job, contracts, ends);

@@ -10,6 +10,7 @@ import io.landfall.job.control.CommandExecution;
 import io.landfall.job.event.JsonTypeInformation;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.Claims;
+import io.landfall.job.landing.SplitHandOver;
 import io.landfall.job.landing.claim.Landing;
 import io.landfall.job.landing.unit.LandClaims;
 import io.landfall.job.preprocessing.PreprocessRows;
@@ -21,6 +22,7 @@ import io.landfall.job.validation.ValidateRows;
 import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.parsing.SliceBatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.api.connector.sink2.Sink;
@@ -51,7 +53,7 @@ public final class Pipeline {
     /** Where the graph reads from and writes to. */
     public record Ends(
             Source<ArrivalNotice, ?, ?> inbox,
-            Source<SliceBatch, ?, ?> landedRows,
+            Function<SplitHandOver, Source<SliceBatch, ?, ?>> landedRows,
             Source<StageEvent, ?, ?> commands,
             Sink<StageEvent> events) {}
 
@@ -90,16 +92,20 @@ public final class Pipeline {
                 MANY_IN_FLIGHT,
                 "propose-contracts",
                 "Propose contracts");
+
+        // Landing also grows the contract, and stores the rows that it validates; LandUnit lists its steps.
+        // Parsing passes such splits on without reading them again.
+        SplitHandOver storedAtLanding = SplitHandOver.IN_MEMORY;
         DataStream<StageEvent> landed = async(
                 units(claimed, "arrived").union(units(commanded, "commanded")).keyBy(LandClaims::key, Types.STRING),
-                LandClaims.land(settings),
+                LandClaims.land(settings, storedAtLanding),
                 StageEvent.class,
                 IN_FLIGHT,
                 "land-files-on-hdfs",
                 "Land files on HDFS");
 
         DataStream<SliceBatch> parsed = env.fromSource(
-                        ends.landedRows(), WatermarkStrategy.noWatermarks(), "Parse files")
+                        ends.landedRows().apply(storedAtLanding), WatermarkStrategy.noWatermarks(), "Parse files")
                 .uid("parse-files");
         DataStream<TypedBatch> validated =
                 parsed.map(new ValidateRows()).uid("validate-rows").name("Validate rows");

@@ -13,6 +13,7 @@ import io.landfall.job.direct.DirectQueue;
 import io.landfall.job.direct.DirectStage;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.Claims;
+import io.landfall.job.landing.SplitHandOver;
 import io.landfall.job.landing.claim.Landing;
 import io.landfall.job.landing.unit.LandClaims;
 import io.landfall.rows.hdfs.Hdfs;
@@ -51,7 +52,7 @@ final class DirectDriver implements JobDriver {
         claiming = new DirectStage<>(Landing.claim(settings), Claims.class);
         commanding = new DirectStage<>(new CommandExecution(settings, contracts), Claims.class);
         proposing = new DirectStage<>(ProposeContracts.forUnknownFiles(settings, contracts), StageEvent.class);
-        landing = new DirectStage<>(LandClaims.land(settings), StageEvent.class);
+        landing = new DirectStage<>(LandClaims.land(settings, SplitHandOver.IN_MEMORY), StageEvent.class);
         queue = new DirectQueue(settings, contracts);
         clearing = new DirectStage<>(Landing.clear(settings, contracts), StageEvent.class);
     }

@@ -46,7 +46,7 @@ final class FlinkDriver implements JobDriver {
                 contracts,
                 new Pipeline.Ends(
                         new InboxSource(settings, contracts),
-                        new RawSource(settings),
+                        handOver -> new RawSource(settings, handOver),
                         CommandFiles.watching(commands),
                         new CollectedEvents()));
         job = env.executeAsync("landfall-test");

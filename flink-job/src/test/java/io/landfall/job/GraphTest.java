@@ -125,7 +125,7 @@ class GraphTest {
                 contracts,
                 new Pipeline.Ends(
                         new InboxSource(settings, contracts),
-                        new RawSource(settings),
+                        handOver -> new RawSource(settings, handOver),
                         CommandFiles.watching(folder),
                         new CollectedEvents()));
         return env.getStreamGraph();

@@ -1,6 +1,7 @@
 package io.landfall.job.direct;
 
 import io.landfall.job.config.JobSettings;
+import io.landfall.job.landing.SplitHandOver;
 import io.landfall.job.parsing.LandedFiles;
 import io.landfall.job.parsing.LandedFiles.QueuedUnit;
 import io.landfall.job.storage.SplitDone;
@@ -38,7 +39,7 @@ final class StoreSplit implements AutoCloseable {
     Stored store(QueuedUnit unit, int index) throws IOException {
         Map<String, RowLines> lines = new HashMap<>();
         Optional<SplitDone> done = Optional.empty();
-        try (BatchReader batches = landed.open(unit.unit(), unit.manifest(), index)) {
+        try (BatchReader batches = landed.open(unit.unit(), unit.manifest(), index, SplitHandOver.IN_MEMORY)) {
             while (done.isEmpty()) {
                 SliceBatch batch = LandedFiles.next(unit.unit(), batches);
                 lines.computeIfAbsent(batch.context().file().file().key(), any -> new RowLines())

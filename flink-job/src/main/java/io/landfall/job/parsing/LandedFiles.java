@@ -8,7 +8,8 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.LostFile;
 import io.landfall.job.landing.QueuePointer;
 import io.landfall.job.landing.RecentManifests;
-import io.landfall.job.landing.StoredAtLanding;
+import io.landfall.job.landing.SplitHandOver;
+import io.landfall.job.landing.SplitHandOver.StoredAtLanding;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.hdfs.PinnedContracts;
 import io.landfall.rows.manifest.Manifest;
@@ -126,8 +127,8 @@ public final class LandedFiles {
         }
     }
 
-    /** Opens a split. If landing has stored it, or its unit is sealed or can't be read, there is one empty batch. */
-    public BatchReader open(UnitRef unit, String path, int index) throws IOException {
+    /** Opens a split. If landing has handed it over, or its unit is sealed or can't be read, there is one empty batch. */
+    public BatchReader open(UnitRef unit, String path, int index, SplitHandOver handOver) throws IOException {
         try {
             Manifest manifest = RecentManifests.read(hdfs, path);
             Split ranges = manifest.splits().get(index);
@@ -142,7 +143,7 @@ public final class LandedFiles {
             if (hdfs.exists(Layout.ledger(manifest.unit()))) {
                 return BatchReader.nothing(RangeContext.nothing(of, Optional.empty()));
             }
-            Optional<StoredAtLanding> stored = StoredAtLanding.take(hdfs, manifest, index);
+            Optional<StoredAtLanding> stored = handOver.take(hdfs, manifest, index);
             if (stored.isPresent()) {
                 return BatchReader.nothing(RangeContext.ofStored(of, stored.get()));
             }

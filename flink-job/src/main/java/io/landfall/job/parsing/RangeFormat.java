@@ -1,6 +1,7 @@
 package io.landfall.job.parsing;
 
 import io.landfall.job.config.JobSettings;
+import io.landfall.job.landing.SplitHandOver;
 import io.landfall.rows.parsing.SliceBatch;
 import java.io.IOException;
 import java.io.Reader;
@@ -14,16 +15,19 @@ final class RangeFormat implements BulkFormat<SliceBatch, RangeSplit> {
     private static final long serialVersionUID = 1L;
 
     private final JobSettings settings;
+    private final SplitHandOver handOver;
     private transient @Nullable LandedFiles landed;
 
-    RangeFormat(JobSettings settings) {
+    RangeFormat(JobSettings settings, SplitHandOver handOver) {
         this.settings = settings;
+        this.handOver = handOver;
     }
 
     @Override
     public Reader<SliceBatch> createReader(Configuration config, RangeSplit split) throws IOException {
         LandedFiles files = landed();
-        return new RangeReader(split.unit(), files.open(split.unit(), split.manifest(), split.index()), files.pool());
+        return new RangeReader(
+                split.unit(), files.open(split.unit(), split.manifest(), split.index(), handOver), files.pool());
     }
 
     /** Kept from range to range, since it knows the contracts that it read. */

@@ -3,6 +3,7 @@ package io.landfall.job.parsing;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.event.JsonVersionedSerializer;
 import io.landfall.job.event.SavedState;
+import io.landfall.job.landing.SplitHandOver;
 import io.landfall.rows.parsing.SliceBatch;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.connector.source.Boundedness;
@@ -24,10 +25,12 @@ public final class RawSource
     private static final long serialVersionUID = 1L;
 
     private final JobSettings settings;
+    private final SplitHandOver handOver;
 
-    /** Reads what landing queued below the root of these settings. */
-    public RawSource(JobSettings settings) {
+    /** Reads what landing queued below the root of these settings, except the splits that it handed over. */
+    public RawSource(JobSettings settings, SplitHandOver handOver) {
         this.settings = settings;
+        this.handOver = handOver;
     }
 
     @Override
@@ -50,7 +53,8 @@ public final class RawSource
     @Override
     public SourceReader<SliceBatch, RangeSplit> createReader(SourceReaderContext context) {
         return new SignallingReader(
-                new FileSourceReader<>(context, new RangeFormat(settings), context.getConfiguration()), context);
+                new FileSourceReader<>(context, new RangeFormat(settings, handOver), context.getConfiguration()),
+                context);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.landfall.job.storage;
 
-import io.landfall.job.landing.StoredAtLanding;
+import io.landfall.job.landing.SplitHandOver.StoredAtLanding;
 import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.parsing.RangeContext;
 import io.landfall.rows.parsing.UnitSplit;

@@ -13,6 +13,7 @@ import io.landfall.job.arrival.ArrivalNotice.SettledFile;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.RecentManifests;
+import io.landfall.job.landing.SplitHandOver;
 import io.landfall.job.landing.claim.ClaimFiles;
 import io.landfall.job.landing.unit.LandUnit;
 import io.landfall.job.parsing.LandedFiles;
@@ -180,7 +181,7 @@ class StoredAtLandingTest {
                                 "scales.odcs.yaml", document.getBytes(StandardCharsets.UTF_8))),
                         "test");
         LandUnit landing = store.equals("once")
-                ? LandUnit.storingRows(settings, hdfs, clock)
+                ? new LandUnit(settings, hdfs, clock, SplitHandOver.IN_MEMORY)
                 : new LandUnit(settings, hdfs, clock);
         for (Claim claim : new ClaimFiles(hdfs).claim("scales", files)) {
             landing.land(claim);
@@ -205,7 +206,7 @@ class StoredAtLandingTest {
             StoreSplits splits = new StoreSplits(writes, new FlinkParquetWriters());
             Validation validation = new Validation();
             for (int split = 0; split < unit.splits(); split++) {
-                try (BatchReader batches = landed.open(unit.unit(), unit.manifest(), split)) {
+                try (BatchReader batches = landed.open(unit.unit(), unit.manifest(), split, SplitHandOver.IN_MEMORY)) {
                     while (results.size() == split) {
                         SliceBatch batch = batches.next();
                         storedAtLanding += batch.context().stored().isPresent() ? 1 : 0;

@@ -17,6 +17,7 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.control.Control;
 import io.landfall.job.direct.DirectJob;
 import io.landfall.job.direct.Progress;
+import io.landfall.job.landing.SplitHandOver;
 import io.landfall.job.ledger.CatchUp;
 import io.landfall.job.parsing.RawSource;
 import io.landfall.rows.export.CountingFile;
@@ -130,7 +131,7 @@ class ReleaseDataTest {
                 .contains("sales", "stock", "readings");
         assertThat(writtenAgain(
                         Objects.requireNonNull(states.get("parse-files")),
-                        new RawSource(settings).getEnumeratorCheckpointSerializer()))
+                        new RawSource(settings, SplitHandOver.NONE).getEnumeratorCheckpointSerializer()))
                 .contains("readings");
     }
 

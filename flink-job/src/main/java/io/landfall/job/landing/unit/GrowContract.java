@@ -23,6 +23,10 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.drafting.value.CleanNames;
+import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.copy.OpenProofs;
+import io.landfall.job.landing.copy.RawCopies;
+import io.landfall.job.landing.unit.ExamineUnit.Examined;
 import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.form.FormLines;
 import io.landfall.reading.header.HeaderHistory;
@@ -70,8 +74,30 @@ final class GrowContract {
         this.clock = clock;
     }
 
+    /** Returns the unit under a contract that has what its files need. That is the given one unless the contract may and must grow. */
+    Examined grow(Claim claim, Examined first, ExamineUnit examining) throws IOException {
+        RawCopies copied = first.copied();
+        Examined unit = first;
+        Optional<DatasetContract> next = next(unit.contract(), unit.files());
+        while (next.isPresent()) {
+            unit = claim.unit().isOfMany()
+                    ? examining.copyAndExamine(claim, next.get(), OpenProofs.NONE)
+                    : examining.again(
+                            claim,
+                            next.get(),
+                            new RawCopies(List.of(copied.files().get(0).unread()), copied.single(), copied.keeper()));
+            next = next(unit.contract(), unit.files());
+        }
+        return new Examined(
+                unit.contract(),
+                unit.copied(),
+                unit.files().stream().map(this::noted).toList(),
+                unit.older(),
+                unit.repeated());
+    }
+
     /** The contract under which the files must be examined again; empty if they stay as they are. */
-    Optional<DatasetContract> next(DatasetContract contract, List<ExaminedFile> files) throws IOException {
+    private Optional<DatasetContract> next(DatasetContract contract, List<ExaminedFile> files) throws IOException {
         boolean asks = files.stream()
                 .anyMatch(file -> file.failure().flatMap(why -> why.question()).isPresent());
         Map<FileRef, List<Growth>> needs = needs(files);
@@ -91,7 +117,7 @@ final class GrowContract {
             new ApplyContracts(hdfs, clock).edit(contract.dataset(), BY, editor -> {
                 isGrown[0] = editor.contract().sha256().equals(contract.sha256());
                 if (isGrown[0]) {
-                    grow(editor, contract, needs.values());
+                    edit(editor, contract, needs.values());
                 }
             });
         } catch (InvalidEditException | InvalidContractException e) {
@@ -168,7 +194,7 @@ final class GrowContract {
                 .toList();
     }
 
-    private static void grow(ContractEditor editor, DatasetContract contract, Collection<List<Growth>> needs) {
+    private static void edit(ContractEditor editor, DatasetContract contract, Collection<List<Growth>> needs) {
         Map<List<Object>, Growth> merged = new LinkedHashMap<>();
         needs.stream()
                 .flatMap(List::stream)
@@ -257,7 +283,7 @@ final class GrowContract {
     }
 
     /** A file with notes on what it has changed. */
-    ExaminedFile noted(ExaminedFile file) {
+    private ExaminedFile noted(ExaminedFile file) {
         Set<Growth> changes = made.getOrDefault(file.copied().file(), Set.of());
         if (changes.isEmpty() || file.inspection().isEmpty()) {
             return file;

@@ -6,6 +6,7 @@ import io.landfall.job.blocking.BlockingAsyncFunction;
 import io.landfall.job.config.JobSettings;
 import io.landfall.job.correction.LandCorrection;
 import io.landfall.job.landing.Claim;
+import io.landfall.job.landing.SplitHandOver;
 import java.time.Clock;
 import org.apache.flink.streaming.api.functions.async.AsyncFunction;
 
@@ -16,10 +17,10 @@ public final class LandClaims {
     private LandClaims() {}
 
     /** The stage's function for the graph. Datasets take turns. */
-    public static AsyncFunction<Claim, StageEvent> land(JobSettings settings) {
+    public static AsyncFunction<Claim, StageEvent> land(JobSettings settings, SplitHandOver handOver) {
         return new BlockingAsyncFunction<>(
                 settings, UNITS_AT_ONCE, (Claim claim) -> claim.unit().dataset(), hdfs -> {
-                    LandUnit units = LandUnit.storingRows(settings, hdfs, Clock.systemUTC());
+                    LandUnit units = new LandUnit(settings, hdfs, Clock.systemUTC(), handOver);
                     LandCorrection corrections = new LandCorrection(settings, hdfs, Clock.systemUTC(), units::land);
                     return claim -> isCorrection(claim) ? corrections.land(claim) : units.land(claim);
                 });

@@ -3,7 +3,8 @@ package io.landfall.job.landing.unit;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.job.landing.StoredAtLanding;
+import io.landfall.job.landing.SplitHandOver;
+import io.landfall.job.landing.SplitHandOver.StoredAtLanding;
 import io.landfall.job.landing.copy.OpenProofs;
 import io.landfall.reading.landed.LandedFile;
 import io.landfall.rows.batch.TypedBatch;
@@ -135,7 +136,8 @@ final class ProvingSplit implements AutoCloseable {
      *
      * @param files the manifest's files without the places of their copies
      */
-    boolean publish(Hdfs hdfs, Manifest manifest, Map<FileRef, LandedFile> files) throws IOException {
+    boolean publish(Hdfs hdfs, Manifest manifest, Map<FileRef, LandedFile> files, SplitHandOver handOver)
+            throws IOException {
         if (!isComplete
                 || !manifest.contractSha256().equals(contract.sha256())
                 || split.index() >= manifest.splits().size()
@@ -152,7 +154,7 @@ final class ProvingSplit implements AutoCloseable {
         }
         StoredAtLanding result = new StoredAtLanding(parts.finish());
         writes.await();
-        result.offer(hdfs, manifest, split.index());
+        handOver.offer(hdfs, manifest, split.index(), result);
         return true;
     }
 

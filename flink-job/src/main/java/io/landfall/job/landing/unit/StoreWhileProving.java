@@ -5,11 +5,12 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
 import io.landfall.job.landing.Claim;
 import io.landfall.job.landing.ClaimedFile;
-import io.landfall.job.landing.StoredAtLanding;
+import io.landfall.job.landing.SplitHandOver;
 import io.landfall.job.landing.copy.CopiedFile;
 import io.landfall.job.landing.copy.FindSender;
 import io.landfall.job.landing.copy.OpenProofs;
 import io.landfall.job.landing.copy.RawCopies;
+import io.landfall.job.landing.unit.ExamineUnit.Examined;
 import io.landfall.reading.landed.LandedFile;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.inspection.LayoutProof;
@@ -54,28 +55,29 @@ final class StoreWhileProving implements AutoCloseable {
     private final Claim claim;
     private final DatasetContract contract;
     private final long rangeBytes;
+    private final SplitHandOver handOver;
     private final boolean isActive;
     private final OpenProofs proofs;
     private final FindSender inFull;
     private final List<ProvingSplit> splits = new ArrayList<>();
     private final Map<FileRef, CopiedFile> inspectedAgain = new ConcurrentHashMap<>();
 
-    /** Leaves no proof open, and stores nothing, unless that is wanted and likely to pay. */
-    StoreWhileProving(Hdfs hdfs, Claim claim, DatasetContract contract, long rangeBytes, boolean isWanted)
+    /** Leaves no proof open, and stores nothing, unless the hand-over has room and storing is likely to pay. */
+    StoreWhileProving(Hdfs hdfs, Claim claim, DatasetContract contract, long rangeBytes, SplitHandOver handOver)
             throws IOException {
         this.hdfs = hdfs;
         this.claim = claim;
         this.contract = contract;
         this.rangeBytes = rangeBytes;
+        this.handOver = handOver;
         this.inFull = new FindSender(hdfs, claim, contract, rangeBytes);
         long bytes = claim.files().stream().mapToLong(ClaimedFile::bytes).sum();
-        this.isActive = isWanted
+        this.isActive = handOver.hasRoom()
                 && bytes >= MIN_BYTES
                 && (claim.unit().isOfMany() || bytes <= rangeBytes)
                 && claim.reprocess().isEmpty()
                 && !contract.senders().haveMarks()
                 && LayoutProof.canUseStoredRows(contract)
-                && StoredAtLanding.hasRoom()
                 && !hdfs.exists(Layout.pause(claim.about()))
                 && (claim.unit().isOfMany() ? MAX_UNITS > 1 : SINGLE_FILES.tryAcquire());
         this.proofs = isActive ? OpenProofs.postponed() : OpenProofs.NONE;
@@ -88,23 +90,24 @@ final class StoreWhileProving implements AutoCloseable {
     /**
      * Stores and proves files that were examined with {@link #proofs}.
      *
-     * @return empty if all proofs hold; otherwise the copies that must be examined again
+     * @return the same unit if all proofs hold; otherwise the unit as it was examined again
      */
-    Optional<RawCopies> prove(RawCopies copied, List<ExaminedFile> files, ExamineFile examining) throws IOException {
+    Examined prove(Examined unit, ExamineUnit examining) throws IOException {
         if (proofs.isEmpty()) {
-            return Optional.empty();
+            return unit;
         }
+        RawCopies copied = unit.copied();
         if (!claim.unit().isOfMany()) { // its examination includes the inspection
-            store(files, file -> Optional.empty());
-            return proofs.isEmpty() ? Optional.empty() : Optional.of(copied);
+            store(unit.files(), file -> Optional.empty());
+            return proofs.isEmpty() ? unit : examining.again(claim, contract, copied);
         }
         Map<FileRef, CopiedFile> copies =
                 copied.files().stream().collect(Collectors.toMap(CopiedFile::file, file -> file));
-        Neighbours neighbours = examining.neighbours(claim, contract, copied.files());
-        store(files, file -> {
+        Neighbours neighbours = examining.files().neighbours(claim, contract, copied.files());
+        store(unit.files(), file -> {
             CopiedFile again = inspectAgain(Objects.requireNonNull(copies.get(file)));
-            return Optional.of(
-                    unplaced(examining.examine(claim, contract, again, Optional.empty(), OpenProofs.NONE, neighbours)));
+            return Optional.of(unplaced(
+                    examining.files().examine(claim, contract, again, Optional.empty(), OpenProofs.NONE, neighbours)));
         });
         inParallel(copied.files().stream()
                 .filter(file -> proofs.of(file.file()).isPresent())
@@ -114,8 +117,8 @@ final class StoreWhileProving implements AutoCloseable {
                 .map(file -> inspectedAgain.getOrDefault(file.file(), file))
                 .toList();
         return proven.equals(copied.files())
-                ? Optional.empty()
-                : Optional.of(new RawCopies(proven, copied.single(), copied.keeper()));
+                ? unit
+                : examining.again(claim, contract, new RawCopies(proven, copied.single(), copied.keeper()));
     }
 
     private CopiedFile inspectAgain(CopiedFile file) throws IOException {
@@ -151,7 +154,7 @@ final class StoreWhileProving implements AutoCloseable {
     }
 
     /**
-     * Publishes the splits that agree with a manifest that is written. Returns false if all that was stored was in vain.
+     * Publishes the splits that agree with a manifest that is written, and hands them over. Returns false if all that was stored was in vain.
      *
      * @param examined what the manifest was made of
      */
@@ -162,7 +165,7 @@ final class StoreWhileProving implements AutoCloseable {
         Map<FileRef, LandedFile> files =
                 readable(examined).stream().collect(Collectors.toMap(LandedFile::file, file -> file));
         return inParallel(splits.stream()
-                        .<Callable<Boolean>>map(split -> () -> split.publish(hdfs, manifest, files))
+                        .<Callable<Boolean>>map(split -> () -> split.publish(hdfs, manifest, files, handOver))
                         .toList())
                 .contains(true);
     }
