@@ -156,7 +156,7 @@ public final class DraftFromInbox {
         ContractDraft plain = kind.draft(dataset, read.title(kind), questions);
         boolean isAllowed = NewProperties.areAllowed(hdfs);
         boolean staysInFolder = isAllowed && Folder.isName(read.files().folder());
-        ContractDraft draft = (isAllowed ? plain : plain.withoutSeries()).edited(editor -> {
+        ContractDraft draft = (isAllowed ? plain : plain.withoutNewProperties()).edited(editor -> {
             if (staysInFolder) {
                 declareFolder(editor, read, kind, plain);
             }

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has waiting files read again when their contract has learned what they ask: the order of day and month, or that a column holds codes. */
+/** Finds waiting files whose question a newer contract answers: the order of day and month, or that a column holds codes. */
 final class OutdatedQuestions {
     private static final Logger LOG = LoggerFactory.getLogger(OutdatedQuestions.class);
 
@@ -42,7 +42,7 @@ final class OutdatedQuestions {
         this.contracts = new PinnedContracts(hdfs);
     }
 
-    /** Claims a generation for such files at some paths. */
+    /** Claims a new generation for each such file at the given paths, so that the job reads it again. */
     List<Claim> claim(DatasetContract contract, Predicate<String> paths) throws IOException {
         List<FileRef> asking = !DoubtPolicy.of(contract).grows()
                 ? List.of()

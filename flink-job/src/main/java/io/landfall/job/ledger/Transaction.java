@@ -41,11 +41,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One use of a dataset's history under its lock: a change, and those that must come before and after it. */
+/**
+ * One use of a dataset's history under the lock of {@link Commits}. It takes up a new contract, commits the change, and then reviews
+ * the waiting files. Each loop decides again if another process has written the next number first.
+ */
 final class Transaction {
     private static final Logger LOG = LoggerFactory.getLogger(Transaction.class);
 
-    /** So many waiting files are asked anew after a change. The others are when someone answers. */
+    /** Reviews after a change stop when so many files still wait. The other questions are updated when someone answers them. */
     private static final int MAX_STILL_WAITING = 50;
 
     private final Hdfs hdfs;
@@ -55,7 +58,7 @@ final class Transaction {
     private final List<StageEvent> events = new ArrayList<>();
     private final Deque<Change> unreviewed = new ArrayDeque<>();
 
-    /** The lowest number that the change of a command can have. */
+    /** Saved before a command commits, so that a repeated command searches its change only from this number on. */
     private record Begun(long number) {}
 
     Transaction(Hdfs hdfs, String dataset, DatasetWriter writer) {

@@ -45,11 +45,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds what is unusual about the files of a unit. Not safe for several threads. */
+/** Compares the files of a unit with earlier files, to find prices in cents or half of the usual rows. Not safe for several threads. */
 public final class FindUnusual {
     private static final String STAGE = "sealing";
 
-    /** These notes come from the history and the checks, which decide about them anew. */
+    /** The history and the checks add these notes anew, so they are not copied from an earlier generation. */
     private static final Set<String> NOTES_OF_OTHERS = Set.of("unusual.doubt", "unusual.repeats", "unusual.check");
 
     private final Commits commits;
@@ -57,7 +57,6 @@ public final class FindUnusual {
     private final ComparisonLog log;
     private final PinnedContracts contracts;
 
-    /** Compares with the files on this file system. */
     public FindUnusual(Hdfs hdfs) {
         this.commits = Commits.of(hdfs);
         this.history = new FileHistory(hdfs);
@@ -159,7 +158,7 @@ public final class FindUnusual {
                         .isEmpty();
     }
 
-    /** Rows that count already can't be held, so their file only stays amber. In a series, a correction can. */
+    /** Whether an unusual file waits. One whose rows count already is only amber, unless a new correction in a series made it unusual. */
     private boolean waits(LandedFile file, List<Message> notes, DatasetContract contract) throws IOException {
         return Comparison.holds(contract, notes)
                 && storedBefore(file)
@@ -240,7 +239,7 @@ public final class FindUnusual {
         return baseline;
     }
 
-    /** Without corrections, processing a file again raises no new doubt about it, and ends one only if its values may have changed. */
+    /** A file that is only processed again gets no new doubt. It loses its doubt only if its values may have changed. */
     private Result compareFile(Profile profile, LandedFile file, Comparison comparison, DatasetContract contract)
             throws IOException {
         Optional<LedgerEntry> before = storedBefore(file);
@@ -277,7 +276,7 @@ public final class FindUnusual {
                 && old.preprocess().equals(contract.preprocess());
     }
 
-    /** The entry by which rows of the same content count. */
+    /** The ledger entry of an accepted generation with the same bytes, if the file is processed again. */
     private Optional<LedgerEntry> storedBefore(LandedFile file) throws IOException {
         if (file.file().generation() == 1) {
             return Optional.empty();
@@ -291,7 +290,7 @@ public final class FindUnusual {
         return stored.isPresent() ? history.entry(stored.get()) : Optional.empty();
     }
 
-    /** A generation that is being sealed has not ended, nor has one whose rows later files of its series displace. */
+    /** Whether a generation was sealed and is not accepted now. It stays accepted if later files of its series only displace its rows. */
     private static boolean hasEnded(DatasetState state, FileRef file) {
         return state.place(file.fileId())
                         .filter(place -> place.file().generation() >= file.generation())

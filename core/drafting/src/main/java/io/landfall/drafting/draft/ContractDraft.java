@@ -51,9 +51,9 @@ import java.util.stream.Collectors;
  * @param contract the same, as the job reads it
  * @param trials what it makes of each file's rows, with the likeliest answer to each question; none in a {@link FolderDraft}
  * @param waiting what these files would wait for
- * @param headers those of its files, if they differ; none once it is tried
+ * @param headers the headers of its files, if they differ; empty after {@link #triedOn}
  * @param inspections of the files that this very contract was tried on
- * @param findRules see {@link #rules}
+ * @param findRules finds the formulas that hold in all rows; only {@link #rules} calls it
  */
 public record ContractDraft(
         String yaml,
@@ -92,7 +92,6 @@ public record ContractDraft(
         return yaml.contains(LACKS_TIME);
     }
 
-    /** This draft with trials. */
     public ContractDraft triedOn(List<SourceFile> files) throws IOException {
         ContractDraft tried = tried(yaml, files);
         return new ContractDraft(yaml, contract, tried.trials, tried.waiting, List.of(), tried.inspections, findRules);
@@ -128,8 +127,8 @@ public record ContractDraft(
                                 + "  # - property: landfall.rules\n  #   value:\n" + rules);
     }
 
-    /** This draft as release 1.1 can read it. */
-    public ContractDraft withoutSeries() {
+    /** This draft without the series and the other properties that release 1.1 can't read, for use until the upgrade is finished. */
+    public ContractDraft withoutNewProperties() {
         return edited(editor -> {
             List<Edit> edits = new ArrayList<>(List.of(Edit.of("", Attribute.SERIES, Map.of())));
             if (TotalRules.of(contract).isSnapshots()
@@ -224,7 +223,6 @@ public record ContractDraft(
         }
     }
 
-    /** What it makes of the first file. */
     public ContractTrial trial() {
         return trials.get(0);
     }

@@ -91,12 +91,12 @@ final class TableDraft {
                 recording);
         SummedColumns sums = new SummedColumns(drafts, columns, files, questions.stated());
         DatasetContract plain = DraftYaml.read(
-                sums.corrected(writer.write(dataset, title, drafts, columns.leftOut(), Optional.empty())));
+                sums.withStatedSums(writer.write(dataset, title, drafts, columns.leftOut(), Optional.empty())));
         List<SeenFile> seen =
                 files.stream().map(file -> new SeenFile(file, columns, plain)).toList();
         String yaml = PastYears.declared(
                 DraftYaml.edited(
-                        sums.corrected(writer.write(
+                        sums.withStatedSums(writer.write(
                                 dataset, title, drafts, columns.leftOut(), monthColumn(plain, seen.get(0)))),
                         WrittenOffsets.edits(files, drafts, columns)),
                 drafts,
@@ -107,9 +107,9 @@ final class TableDraft {
                 : DraftForm.of(yaml, plain, seen, columns);
         special.ifPresent(any -> refuseStated(plain, questions.stated()));
         String whole = special.isPresent()
-                ? sums.corrected(special.get())
+                ? sums.withStatedSums(special.get())
                 : DraftYaml.edited(
-                        new DraftSeries(yaml, plain, seen, questions, sums::chosen).document(),
+                        new DraftSeries(yaml, plain, seen, questions, sums::withSumsForSeries).document(),
                         new DraftSigns(drafts, columns, files).edits());
         String dated = DraftDates.withOrder(whole, files.get(0));
         Map<String, LocalDate> dates = new HashMap<>();

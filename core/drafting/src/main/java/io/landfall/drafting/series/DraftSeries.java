@@ -24,13 +24,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Chooses how files relate. If they share identities, or may be snapshots, each candidate is tried on a sample and scored by the
- * {@link SeriesSign}s. A clear leader is taken; otherwise one question offers the distinct results.
+ * Chooses the series of a draft: additions, overlapping, cumulative or snapshots. If files share rows or keys, or may be snapshots,
+ * each candidate is tried on a sample and scored by the {@link SeriesSign}s. Unless one is clearly best, a question offers the results.
  */
 public final class DraftSeries {
     private static final int MAX_ANSWERS = 4;
 
-    /** Two names may be those of a file and its copy. */
+    /** So many different names of files suggest several senders. Two may be those of a file and its copy. */
     private static final int MIN_NAMES = 3;
 
     private final String yaml;
@@ -46,13 +46,9 @@ public final class DraftSeries {
     private final boolean hasSingleDays;
 
     /** Where the files have dates outside of their rows; searched only if a candidate may need that. */
-    private final Optional<DateSource> place;
+    private final Optional<DateSource> dateSource;
 
-    /**
-     * Takes a document of additions, and its contract.
-     *
-     * @param withSums gives a document the totals that fit its series
-     */
+    /** Takes the draft so far, which has the series {@code additions}. {@code withSums} gives a draft the totals that fit its series. */
     public DraftSeries(
             String yaml,
             DatasetContract contract,
@@ -74,12 +70,12 @@ public final class DraftSeries {
                 && files.stream()
                         .flatMap(file -> file.span().stream())
                         .allMatch(span -> span.first().equals(span.last()));
-        this.place = !hasTime
+        this.dateSource = !hasTime
                         || !pairs.isEmpty()
                         || sample.mostShareTime()
                         || questions.stated().series().isPresent()
                 ? DraftDates.place(files)
-                        .or(() -> hasTime || !areOfSeveralSources() ? Optional.empty() : placeOfOnlyDate())
+                        .or(() -> hasTime || !areOfSeveralSources() ? Optional.empty() : sourceOfOnlyDate())
                 : Optional.empty();
     }
 
@@ -95,7 +91,7 @@ public final class DraftSeries {
      */
     public String document() throws IOException {
         Optional<Relation> stated = questions.stated().series();
-        double asSnapshots = stated.isEmpty() ? asSnapshots() : 0;
+        double asSnapshots = stated.isEmpty() ? scoreOfSnapshots() : 0;
         List<SeriesCandidate> candidates = stated.isPresent() ? stated(stated.get()) : candidates(asSnapshots);
         if (candidates.size() == 1) {
             return declared(candidates.get(0));
@@ -120,8 +116,8 @@ public final class DraftSeries {
         return withSums.apply(candidate.declaredIn(yaml, contract));
     }
 
-    /** Files that grow or move on are no snapshots, whatever they list, unless their rows have the time of their last change. */
-    private double asSnapshots() {
+    /** The score of snapshots. Files that grow or move on are none, unless their rows have the time of their last change. */
+    private double scoreOfSnapshots() {
         Optional<DateSource> date = dateOfSnapshots();
         double against = SeriesSign.SNAPSHOTS.times(1);
         if (date.isEmpty() || files.size() == 1) {
@@ -142,7 +138,7 @@ public final class DraftSeries {
     private Optional<DateSource> dateOfSnapshots() {
         return hasSingleDays
                 ? Optional.of(DateSource.ROWS)
-                : place.filter(found -> found != DateSource.SHEET
+                : dateSource.filter(found -> found != DateSource.SHEET
                         || files.stream()
                                 .allMatch(file -> file.sample().tables().size() == 1));
     }
@@ -209,10 +205,11 @@ public final class DraftSeries {
 
     private SeriesCandidate candidate(Kind kind, boolean isComplete, DraftSenders whose) {
         DateSource date = switch (kind) {
-            case ADDITIONS -> place.filter(any -> !hasTime).orElse(DateSource.MODIFIED);
-            case SNAPSHOTS -> dateOfSnapshots().or(this::placeOfOnlyDate).orElse(DateSource.MODIFIED);
+            case ADDITIONS -> dateSource.filter(any -> !hasTime).orElse(DateSource.MODIFIED);
+            case SNAPSHOTS -> dateOfSnapshots().or(this::sourceOfOnlyDate).orElse(DateSource.MODIFIED);
             case CUMULATIVE, OVERLAPPING ->
-                place.filter(any -> !hasTime || !pairs.stream().allMatch(pair -> pair.endsLater() || pair.isCopy()))
+                dateSource
+                        .filter(any -> !hasTime || !pairs.stream().allMatch(pair -> pair.endsLater() || pair.isCopy()))
                         .orElse(hasTime ? DateSource.ROWS : DateSource.MODIFIED);
         };
         boolean datesRows = kind == Kind.SNAPSHOTS
@@ -230,7 +227,7 @@ public final class DraftSeries {
     }
 
     /** The files of senders, or stated snapshots, may all be of one day so far. A bare year may be any number. */
-    private Optional<DateSource> placeOfOnlyDate() {
+    private Optional<DateSource> sourceOfOnlyDate() {
         return Stream.of(DateSource.FILE, DateSource.FOLDER, DateSource.TITLE)
                 .filter(source -> files.stream()
                         .allMatch(file -> file.sample()
@@ -240,7 +237,7 @@ public final class DraftSeries {
                 .findFirst();
     }
 
-    /** Takes results in the order of their preference. */
+    /** Takes the clearly best result, or asks. The results come in the order of their preference. */
     private SeriesResult chosen(List<SeriesResult> results) {
         Map<List<Object>, List<SeriesResult>> equal = new LinkedHashMap<>();
         results.forEach(each ->
@@ -264,7 +261,7 @@ public final class DraftSeries {
                 && first.candidate.kind() == Kind.ADDITIONS
                 && first.doubts() > 0
                 && pairs.stream().allMatch(FilePair::isClear)) {
-            return first; // a few odd files ask for themselves
+            return first; // the few files that do not fit raise their own questions
         }
         boolean isLikely = best - score(ranked.get(1)) >= SeriesSign.LIKELY
                 && pairs.stream()

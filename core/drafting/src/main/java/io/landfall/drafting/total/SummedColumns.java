@@ -61,7 +61,7 @@ public final class SummedColumns {
     private final List<ColumnDraft> numbers;
     private final DraftColumns columns;
     private final SampledNumbers sample;
-    private final List<String> named;
+    private final List<String> summedByHeader;
     private final List<String> balances;
     private final List<Product> products;
     private final List<ColumnDraft> withOwnTotal;
@@ -73,13 +73,13 @@ public final class SummedColumns {
                 .filter(column -> column.type().logicalType().matches("number|integer"))
                 .toList();
         this.sample = new SampledNumbers(numbers, columns, files);
-        this.named = DraftTotals.sums(numbers);
-        this.balances = names(those(sample::isBalance));
+        this.summedByHeader = DraftTotals.sums(numbers);
+        this.balances = names(numbersWhere(sample::isBalance));
         this.products = sample.products();
-        this.withOwnTotal = those(sample::hasOwnTotal);
+        this.withOwnTotal = numbersWhere(sample::hasOwnTotal);
     }
 
-    private List<ColumnDraft> those(Predicate<ColumnDraft> wanted) {
+    private List<ColumnDraft> numbersWhere(Predicate<ColumnDraft> wanted) {
         return numbers.stream().filter(wanted).toList();
     }
 
@@ -95,7 +95,7 @@ public final class SummedColumns {
      * For a form, a recording, or a table whose series is open: the stated sums, or else those of the document without running
      * balances. A table that has none of the stated columns keeps its own: a folder may have tables of several kinds.
      */
-    public String corrected(String yaml) {
+    public String withStatedSums(String yaml) {
         if (stated.sums().isEmpty() && balances.isEmpty()) {
             return yaml;
         }
@@ -124,20 +124,19 @@ public final class SummedColumns {
         return DraftYaml.edited(yaml, List.of(Edit.of("", Attribute.SUMS, sums)));
     }
 
-    /** Gives a table the totals that fit its series. */
-    public String chosen(String yaml) {
+    public String withSumsForSeries(String yaml) {
         DatasetContract contract = DraftYaml.read(yaml);
         TotalRules rules = TotalRules.of(contract);
         Optional<List<String>> given = stated(contract);
         List<ColumnDraft> running = hasOneDateInEachFile(rules)
-                ? those(column -> isRunningTotal(column)
+                ? numbersWhere(column -> isRunningTotal(column)
                         && given.map(names -> names.contains(column.name())).orElse(true))
                 : List.of();
         List<String> sums = new ArrayList<>(given.orElseGet(() -> names(summed(rules))));
         sums.removeAll(names(running));
         String summed = Set.copyOf(sums).equals(Set.copyOf(contract.overview().sums())) ? yaml : withSums(yaml, sums);
         return withRunningTotals(
-                given.isPresent() || sums.size() < 2 ? summed : withLeader(summed, rules),
+                given.isPresent() || sums.size() < 2 ? summed : withMainTotal(summed, rules),
                 running.stream()
                         .filter(column -> given.isPresent()
                                 || !Vocabulary.occursIn(Meaning.YEAR_TO_DATE, column.header())
@@ -156,7 +155,7 @@ public final class SummedColumns {
                         .isPresent();
     }
 
-    /** One that runs from file to file, and not from row to row. */
+    /** Whether a column grows from file to file, as a year to date does, and not from row to row, as a balance does. */
     private boolean isRunningTotal(ColumnDraft column) {
         return AmountHeaders.isRunning(column.header())
                 && isFigure(column)
@@ -178,7 +177,7 @@ public final class SummedColumns {
     }
 
     /** With equal scores, money comes before quantities, and then the words decide as in any contract. Without such words, the largest sum does. */
-    private String withLeader(String yaml, TotalRules rules) {
+    private String withMainTotal(String yaml, TotalRules rules) {
         List<String> byWords = DraftYaml.read(yaml).overview().sums();
         Comparator<ColumnDraft> order = Comparator.comparingInt(
                         (ColumnDraft column) -> -TotalSign.score(signs(column, rules, byWords)))
@@ -186,7 +185,7 @@ public final class SummedColumns {
                         SampledNumbers.namesQuantity(column) && !Vocabulary.occursIn(Meaning.AMOUNT, column.header()))
                 .thenComparingDouble(column -> isRanked(column) ? Double.NEGATIVE_INFINITY : -sample.size(column))
                 .thenComparingInt(column -> byWords.indexOf(column.name()));
-        return those(column -> byWords.contains(column.name())).stream()
+        return numbersWhere(column -> byWords.contains(column.name())).stream()
                 .min(order)
                 .filter(leader -> !leader.name().equals(byWords.get(0)))
                 .map(leader -> withOverview(yaml, overview -> overview.put("total", leader.name())))
@@ -194,7 +193,7 @@ public final class SummedColumns {
     }
 
     private boolean isRanked(ColumnDraft column) {
-        return named.contains(column.name()) || SummedHeaders.isStock(header(column));
+        return summedByHeader.contains(column.name()) || SummedHeaders.isStock(header(column));
     }
 
     private static String withOverview(String yaml, Consumer<ObjectNode> change) {
@@ -218,7 +217,7 @@ public final class SummedColumns {
                 case WORD -> hasWord(column, rules);
                 case SPARSE ->
                     filled(column) < SPARSE
-                            && those(other -> byWords.contains(other.name())).stream()
+                            && numbersWhere(other -> byWords.contains(other.name())).stream()
                                     .anyMatch(other -> filled(other) > MOSTLY);
                 case SIDE_AMOUNT -> AmountHeaders.isSideAmount(column.header());
             };
@@ -232,29 +231,29 @@ public final class SummedColumns {
     /** "Amount" beside "Amount CHF" is the same money in several currencies. */
     private boolean isLargestAmount(ColumnDraft column, List<String> byWords) {
         return column.name().equals(byWords.get(0))
-                && named.contains(column.name())
+                && summedByHeader.contains(column.name())
                 && !SampledNumbers.namesQuantity(column)
-                && those(other -> byWords.contains(other.name()) && !other.equals(column)).stream()
+                && numbersWhere(other -> byWords.contains(other.name()) && !other.equals(column)).stream()
                         .filter(other -> !SampledNumbers.namesQuantity(other))
                         .allMatch(other -> sample.size(other) <= sample.size(column)
                                 && !other.header().startsWith(column.header()));
     }
 
     /**
-     * Words and products always give a sum. A total line gives one unless it confirms an amount that these have found, since a summed
-     * column rejects rows with odd values. Beside stocks or running totals, it does not show what adds up over time.
+     * A column is added up if its header names an amount, or if it is a quantity times a price. A total line adds further columns only
+     * if it confirms none of these amounts, since a summed column rejects rows with odd values. Beside stocks, it adds none.
      */
     private List<ColumnDraft> summed(TotalRules rules) {
         if (numbers.stream().anyMatch(column -> column.header().equals(BankFormat.SIGNED))) {
-            return those(column -> named.contains(column.name()));
+            return numbersWhere(column -> summedByHeader.contains(column.name()));
         }
-        List<ColumnDraft> sums = new ArrayList<>(those(column -> !balances.contains(column.name())
+        List<ColumnDraft> sums = new ArrayList<>(numbersWhere(column -> !balances.contains(column.name())
                 && !isCode(column)
                 && !isPrice(column)
                 && (hasWord(column, rules) || (isProduct(column) && addsUp(column, rules)))));
         if (sums.stream().filter(withOwnTotal::contains).allMatch(SummedColumns::accompaniesAmount)
                 && (rules.isSnapshots()
-                        || those(column -> AmountHeaders.isLevel(header(column)))
+                        || numbersWhere(column -> AmountHeaders.isLevel(header(column)))
                                 .isEmpty())) {
             withOwnTotal.stream()
                     .filter(column -> !sums.contains(column) && !isPrice(column))
@@ -267,7 +266,7 @@ public final class SummedColumns {
         if (!sums.stream().allMatch(SummedColumns::accompaniesAmount) || numbers.size() > SampledNumbers.MAX_NUMBERS) {
             return sums;
         }
-        List<ColumnDraft> others = those(column -> !sums.contains(column) && mayBeAmount(column));
+        List<ColumnDraft> others = numbersWhere(column -> !sums.contains(column) && mayBeAmount(column));
         if (rules.time().isPresent() && !rules.isSnapshots()) {
             sums.addAll(byValues(others, !sums.isEmpty()));
         }
@@ -286,7 +285,7 @@ public final class SummedColumns {
     private boolean areBesideStock(List<ColumnDraft> sums, TotalRules rules) {
         return rules.time().isEmpty()
                 && sums.stream().mapToDouble(this::filled).sum() < FEW
-                && those(column -> AmountHeaders.isStock(header(column))).stream()
+                && numbersWhere(column -> AmountHeaders.isStock(header(column))).stream()
                         .anyMatch(stock -> filled(stock) > MOSTLY);
     }
 
@@ -334,7 +333,7 @@ public final class SummedColumns {
         if (AmountHeaders.isLevel(header) && !rules.isSnapshots()) {
             return false;
         }
-        if (named.contains(column.name())) {
+        if (summedByHeader.contains(column.name())) {
             return true;
         }
         return isFigure(column)
@@ -393,10 +392,10 @@ public final class SummedColumns {
         return isFigure(column)
                 && !balances.contains(column.name())
                 && !AmountHeaders.namesCodeOrReading(column.header())
-                && (rules.isSnapshots() || !isHeld(header(column)));
+                && (rules.isSnapshots() || !isStockOrRunning(header(column)));
     }
 
-    private static boolean isHeld(String header) {
+    private static boolean isStockOrRunning(String header) {
         return AmountHeaders.isLevel(header)
                 || Stream.of(Meaning.RUNNING, Meaning.STANDING).anyMatch(kind -> Vocabulary.occursIn(kind, header));
     }
@@ -416,7 +415,7 @@ public final class SummedColumns {
                 && isFigure(column)
                 && !isCode(column)
                 && !SummedHeaders.isNeverSummed(header)
-                && !isHeld(header)
+                && !isStockOrRunning(header)
                 && Stream.of(Meaning.LEVEL, Meaning.MEASURED, Meaning.COORDINATE)
                         .noneMatch(meaning -> Vocabulary.occursIn(meaning, header))
                 && (AmountHeaders.isAdditive(column.unit()) || !(hasOneWidth || DraftChannels.isPhysical(profile)))

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Turns pointings into marks: first those that decide what the cells are, then the header, the range and the lines. */
+/** Turns pointings ("line 3 of this file is the header") into marks that fit other files too ("the header has Item and Amount"). */
 final class Marking {
     private static final int MAX_POINTINGS = 100;
 
@@ -44,7 +44,7 @@ final class Marking {
         return List.copyOf(marks);
     }
 
-    /** Returns why pointings have no effect. */
+    /** Makes the {@link #marks}. Returns the reason for each pointing that has no effect. */
     List<Message> apply(List<Pointing> pointings) throws IOException {
         if (pointings.size() > MAX_POINTINGS) {
             derive(List.of());
@@ -64,7 +64,7 @@ final class Marking {
                         earlier -> idsOfMarks.getOrDefault(earlier, List.of()).contains(pointing.value()));
             }
             if (changesOrientation(pointing)) {
-                // Their lines and columns were those of another grid.
+                // Earlier pointings name the lines and columns of the sheet as it was before.
                 kept.removeIf(earlier -> stage(earlier) > 1 && earlier.sheet().equals(pointing.sheet()));
             }
         }
@@ -82,6 +82,7 @@ final class Marking {
         return stage(pointing) == 4;
     }
 
+    /** The order in which marks are made, since each stage needs those before: the header depends on the delimiter, for example. */
     private static int stage(Pointing pointing) {
         return switch (pointing.kind()) {
             case READ_SHEET, ONLY_SHEET, LEAVE_SHEET, CHARSET, DELIMITER -> 0;

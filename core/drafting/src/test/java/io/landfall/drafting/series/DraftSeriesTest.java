@@ -240,7 +240,9 @@ class DraftSeriesTest {
 
     @Test
     void leavesTheSeriesOutForAnOlderRelease() throws IOException {
-        assertThat(Reading.draft(days("a.csv", 10, 15, 500)).withoutSeries().yaml())
+        assertThat(Reading.draft(days("a.csv", 10, 15, 500))
+                        .withoutNewProperties()
+                        .yaml())
                 .doesNotContain("series", "additions");
     }
 

@@ -249,7 +249,7 @@ class FixedFormTest {
 
     @Test
     void release11GetsNoTotalOfAForm() throws IOException {
-        DatasetContract contract = draft(TITLE + TABLE).withoutSeries().contract();
+        DatasetContract contract = draft(TITLE + TABLE).withoutNewProperties().contract();
 
         assertThat(NewProperties.of(contract)).isEmpty();
         assertThat(TotalRules.of(contract).measures()).isEmpty();

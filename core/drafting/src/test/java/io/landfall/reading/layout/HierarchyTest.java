@@ -181,7 +181,7 @@ class HierarchyTest {
     @Test
     void aContractOfRelease11StoresTheGroupsWithAWarning() throws IOException {
         DatasetContract contract =
-                draft(book("outline", STOCK).xlsx()).withoutSeries().contract();
+                draft(book("outline", STOCK).xlsx()).withoutNewProperties().contract();
         Reading read = Reading.of(contract, book("outline", STOCK));
 
         assertThat(NewProperties.of(contract)).isEmpty();

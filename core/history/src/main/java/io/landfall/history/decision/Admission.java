@@ -21,7 +21,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Compares a version with those that count, and accepts it, lets it wait, or makes it amber. */
+/**
+ * Accepts a version, lets it wait, or makes it amber. It accepts the version in a fork, and collects the findings of
+ * {@link Succession}, {@link Overlaps} and {@link Repetitions} there. If none needs an answer, it merges the fork; otherwise
+ * {@link Doubts} makes the question.
+ */
 final class Admission {
     private final RelationRules rules;
     private final Displacement displacement;
@@ -49,7 +53,6 @@ final class Admission {
         this.corrections = new LostCorrections(rules, rows);
     }
 
-    /** Decides about a waiting version. */
     void admit(Pending pending, String id, Map<Topic, Answer> lasting) throws IOException {
         if (Links.toReplace(pending, pending.get(id)).isEmpty()) {
             succession.clearPath(pending, pending.get(id));
@@ -75,7 +78,7 @@ final class Admission {
             Pending waiting = pending.fork();
             displacement.set(waiting, version.id(), Status.WAITING, "");
             if (closed.areTouched(pending, waiting)) {
-                // Accepting the wait would sign a revision without its rows.
+                // An admin would accept a change of the closed period that lacks the rows of this version.
                 throw new ImpossibleStepException(
                         Message.of("closing.lacks-corrections").with("file", version.name()));
             }
@@ -105,7 +108,7 @@ final class Admission {
         return new Case(version.id(), trial, corrections.inPlaceOf(pending, trial, version, ending));
     }
 
-    /** An edit joins the line of its file only when it is accepted, so an order about other files does not name the one before. */
+    /** Whether an edit that does not count yet must still end the version that it edits, which an order about other files does not name. */
     private boolean hasYetToSucceed(Pending pending, Version version, List<Version> ending) throws IOException {
         if (version.status() != Status.WAITING && version.status() != Status.LEFT_OUT) {
             return false;
@@ -233,7 +236,7 @@ final class Admission {
         return new Case(id, trial, found);
     }
 
-    /** A file that is amber about a version stays so about its edit. Otherwise the same answer would let the other one win. */
+    /** If B is amber about A, and A is edited, the doubt stays at B. Asked at the edit, the same answer would let the other file win. */
     private static boolean keepsDoubtAtOther(Pending trial, Version edit, Finding finding) {
         boolean isOpen = finding.weight() == DoubtPolicy.Effect.AMBER
                 && !finding.isOnlyAccepted()
@@ -251,6 +254,7 @@ final class Admission {
         return isOpen;
     }
 
+    /** Takes the first finding for each other version. The relevant ones counted before this change, or the open doubt is about them. */
     private List<Finding> compare(Pending pending, Version version, Predicate<Version> isRelevant) throws IOException {
         Map<String, Finding> found = new LinkedHashMap<>();
         Stream.of(
@@ -386,7 +390,7 @@ final class Admission {
         }
     }
 
-    /** Roles go by the id of a question, so one that named no closed period can't decide about it. */
+    /** Whether a reply is to the question from before a period was closed. Rights are checked by its id, so it decides nothing now. */
     private static boolean predatesClosing(Step.Reply reply, Version version) {
         String asked = version.decision().doubt().orElseThrow().question().id();
         return Doubt.isAcceptance(asked) && !reply.question().isEmpty() && !Doubt.isAcceptance(reply.question());
@@ -415,7 +419,7 @@ final class Admission {
         }
     }
 
-    /** Ends a version in whose place an accepted one was put back, unless rows would go. Then the one put back is a late file. */
+    /** The bytes of an accepted version are back, so the later version of its path ends. If rows would go, the former is amber instead. */
     void revert(Pending pending, Version version, Version head) throws IOException {
         Succession.Relation relation = succession.relate(version, head);
         if (head.status() == Status.WAITING && relation.isEdit()) {

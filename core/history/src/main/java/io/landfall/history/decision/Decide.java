@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The one function that says what counts: a state and some steps give a change with its exact effect. The state is left as it is,
- * so a preview is a change that no one commits.
+ * Decides which rows count: a state and some {@link Step}s give a change. It writes nothing, so a preview is an uncommitted change.
+ * {@link Sightings} follows the folder, {@link Admission} judges each new version, and {@link Interventions} carries out commands.
  */
 public final class Decide {
     private final RelationRules rules;
@@ -80,8 +80,8 @@ public final class Decide {
     }
 
     /**
-     * What comes by itself waits for a missing block, unless it replaces those very rows. What people and the janitor order never
-     * waits, or they could not end the wait.
+     * The rows that are taken as lost if HDFS lacks one of their blocks. An arriving file fails and is tried again instead, unless it
+     * replaces those rows. Commands of people and of the janitor always go on, since only they can remove the damaged file.
      */
     private static Predicate<Version.Stored> takenAsLost(
             DatasetState state, Change.Cause cause, List<? extends Step> steps) {
@@ -141,7 +141,7 @@ public final class Decide {
                 guard.result(pending));
     }
 
-    /** The rows that count in each closed period after some steps, as if they were added. */
+    /** What each closed period would contain after some steps. Each is returned as a move from an empty period. */
     public List<Closing.Move> closedRows(DatasetState state, Change.Cause cause, List<Step> steps)
             throws IOException, ImpossibleStepException {
         Pending pending = new Pending(state).fork();
@@ -275,7 +275,7 @@ public final class Decide {
         }
     }
 
-    /** Rows that count again may repeat others, and open doubts may have other effects now. Rows change only if they can be read again. */
+    /** Updates the doubts of accepted versions after the steps: rows that count again, as after an undo, may repeat others. */
     private void reviewAccepted(DatasetState state, Pending before, Pending pending, Set<String> touched)
             throws IOException {
         Set<String> due = new LinkedHashSet<>();

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Keeps the ended rows up to date. A row is ended if any other accepted version displaces it. That depends on the two versions
- * alone, so the order of arrival changes nothing, and rows count again when what displaced them is no longer accepted.
+ * Keeps the ended rows up to date: those that another accepted version displaces by key or by time, as the year to date of March
+ * does with that of February. That depends on the two versions alone, so the order of arrival changes nothing, and an undo frees the rows.
  */
 final class Displacement {
     private final RelationRules rules;
@@ -34,7 +34,6 @@ final class Displacement {
     /** Some rows of one version that another displaces. */
     record Loss(Version winner, Version loser, RowSet rows) {}
 
-    /** Gives a version another status. */
     void set(Pending pending, String id, Status status, String successor) throws IOException {
         Version version = pending.get(id);
         put(pending, version.with(version.decision().to(status, successor)));
@@ -104,7 +103,7 @@ final class Displacement {
         return update(pending, version, loser -> false);
     }
 
-    /** Makes up for the comparisons that the doubt of a version may be about. A doubt has the topic of its first reason only. */
+    /** Repeats comparisons that failed on unreadable rows. A doubt has only its first topic, so one about several versions may hide these. */
     void retryComparisons(Pending pending, String id) throws IOException {
         Optional<Version> doubted = pending.accepted(id)
                 .filter(version -> version.decision()
@@ -155,25 +154,23 @@ final class Displacement {
                 .toList();
     }
 
-    /** What a version displaces. */
     List<Loss> lossesCausedBy(Pending pending, Version version) throws IOException {
         return losses(
                 pending, version, false, loser -> !pending.ended(loser.id()).isEmpty());
     }
 
-    /** What displaces a version's rows. */
     List<Loss> lossesOf(Pending pending, Version version) throws IOException {
         return losses(pending, version, true, loser -> false);
     }
 
-    private List<Loss> losses(Pending pending, Version version, boolean own, Predicate<Version> losers)
+    private List<Loss> losses(Pending pending, Version version, boolean includesOwn, Predicate<Version> losers)
             throws IOException {
         List<Loss> losses = new ArrayList<>();
         if (rules.keysMayEndRows()
                 || !version.decision().links().isEmpty()
                 || pending.mayBeLinked(version.decision().line())) {
-            Predicate<Version> wanted =
-                    other -> displacesByRow(version, other) && (winsRow(version, other) ? losers.test(other) : own);
+            Predicate<Version> wanted = other ->
+                    displacesByRow(version, other) && (winsRow(version, other) ? losers.test(other) : includesOwn);
             for (Shared shared : rows.find(
                     version, rules.updatesBy(), id -> pending.accepted(id).filter(wanted), Integer.MAX_VALUE)) {
                 Version other = pending.get(shared.other());
@@ -185,7 +182,7 @@ final class Displacement {
         }
         for (Version other : sharingTime(pending, version)) {
             boolean wins = rules.isLater(version, other);
-            if (wins ? losers.test(other) : own) {
+            if (wins ? losers.test(other) : includesOwn) {
                 losses.add(
                         wins
                                 ? new Loss(version, other, byTime(version, other))
@@ -196,7 +193,7 @@ final class Displacement {
         return losses;
     }
 
-    /** Rows that a person has let count stay, although 1.3 finds pairs that the answer did not show. */
+    /** An answer "update" ends no more rows than it showed, even if a later release finds more pairs without a key. */
     private Loss byRow(Pending pending, Version winner, Version loser, RowSet paired) throws IOException {
         if (!rules.key().isEmpty() || !Links.leaveRows(winner, loser, paired.size())) {
             return new Loss(winner, loser, paired);
@@ -235,7 +232,7 @@ final class Displacement {
                 && !other.id().equals(version.id()));
     }
 
-    /** A range of a topic is cut anywhere, so it is complete for no time. */
+    /** Messages of a topic land in pieces that are cut anywhere, so no piece has all rows of its time. */
     private static boolean standsForItsTime(Version version) {
         return version.stored().rows() > 0 && !version.name().startsWith(FileRef.TOPIC);
     }

@@ -61,7 +61,6 @@ final class Doubts {
                     .toList();
         }
 
-        /** With the corrections that any of its answers would lose. */
         Case withLostCorrections(List<Finding> lost) {
             Stream<Finding> others =
                     findings.stream().filter(finding -> lost.isEmpty() || finding.topic() != Topic.CORRECTED);
@@ -118,7 +117,7 @@ final class Doubts {
         }
     }
 
-    /** Marks an accepted version as amber. The doubt gets its text and answers when all steps of the change are done. */
+    /** The doubt gets its text and answers later, when all steps of the change are done. */
     static void markAmber(Pending pending, String id, List<Finding> findings) {
         if (!findings.isEmpty()) {
             Version version = pending.get(id);
@@ -131,7 +130,7 @@ final class Doubts {
         }
     }
 
-    /** Takes a fork for each answer, in which that is carried out. */
+    /** Makes the question, and chooses the recommended answer. Each fork has one answer carried out. */
     Doubt ask(Pending pending, Case open, Map<Answer, Pending> forks) throws IOException {
         Map<Answer, Effect> tried = new LinkedHashMap<>();
         List<Closing.Move> moves = new ArrayList<>();
@@ -285,7 +284,7 @@ final class Doubts {
                 : Message.of("closing.question").with("moves", moves);
     }
 
-    /** An answer to a question that did not name a closed period is no acceptance, so the moves are part of it. */
+    /** A part of the id of a question. It hashes the effects, so an answer no longer fits when they change, or when a period is closed. */
     private static String scope(Case open, Collection<Effect> shown, List<Closing.Move> moves) {
         List<Object> parts = new ArrayList<>(List.of(open.others(), shown));
         parts.addAll(moves);
@@ -309,7 +308,7 @@ final class Doubts {
         return 2 * paired.sizeAmong(version.stored().rows()) >= version.stored().rows();
     }
 
-    /** Empty if the findings contradict each other. */
+    /** The answer that the findings recommend together; empty if they contradict each other. */
     private Optional<Answer> advice(Case open) {
         List<Finding> deferred = open.deferred();
         List<Answer> advised = open.findings().stream()

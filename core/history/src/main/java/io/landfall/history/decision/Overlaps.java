@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds where a version does not fit its series, or where the series would end rows that are not its sender's. */
+/** Finds where a version does not fit its series, such as a year to date that shrinks, or where it would end rows of another sender. */
 final class Overlaps {
     private final RelationRules rules;
     private final VersionRows rows;
@@ -35,7 +35,7 @@ final class Overlaps {
         this.succession = succession;
     }
 
-    /** Compares an accepted version with those that share its time, and that count or are news. */
+    /** Compares an accepted version with those that share its time, if both count or the other is relevant. */
     List<Finding> inTime(Pending pending, Version version, Predicate<Version> isRelevant) throws IOException {
         List<Finding> found = new ArrayList<>();
         for (Version other : displacement.sharingTime(pending, version)) {
@@ -84,7 +84,7 @@ final class Overlaps {
                         .orElse(false);
     }
 
-    /** The versions of the same day with which the series would let an original count in place of its corrected copy. */
+    /** Finds where the order of the series would let {@code stock.csv} count in place of {@code stock corrected.csv} of the same day. */
     List<Finding> correctedCopies(Pending pending, Version version, Predicate<Version> isRelevant) throws IOException {
         List<Finding> found = new ArrayList<>();
         for (Version other : rivals(pending, version)) {
@@ -123,7 +123,6 @@ final class Overlaps {
         return ids.stream().flatMap(id -> pending.accepted(id).stream()).toList();
     }
 
-    /** The recommended answer, if the two need one. */
     private Optional<Answer> answerToConflict(Pending pending, Version version, Version other, boolean bothCount)
             throws IOException {
         Version later = rules.isLater(version, other) ? version : other;
@@ -190,7 +189,7 @@ final class Overlaps {
         return removed > 1 && removed > 2 * rows.within(later, before).size();
     }
 
-    /** Without a key an update recognises no item that a file lists twice. */
+    /** For two snapshots of one day, if the later lacks many items. Without a key, an update misses items that a file lists twice. */
     private Optional<Answer> answerForSnapshots(Version later, Version earlier, boolean asksLater) throws IOException {
         long kept = succession.kept(later, earlier);
         if (!Succession.isClearlyFewer(kept, earlier.stored().rows())) {
@@ -273,7 +272,7 @@ final class Overlaps {
                 .toList();
     }
 
-    /** The rows of a version that have the mark of another sender, or a key by which they end another's rows. */
+    /** Finds rows whose sender column names another sender, and rows whose key would end a row of another sender. */
     List<Finding> foreign(Pending pending, Version version) throws IOException {
         // Senders put files into their folder, and correct any file of theirs.
         boolean isBySender = !version.sender().isEmpty()

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Finds the rows of an accepted version that count in another as well, although neither the contract nor a person said so. */
+/** Finds rows that would count twice, as in {@code march.csv} and {@code march new.csv}: by key, by values, or by dates and texts. */
 final class Repetitions {
     /** So many files are enough to see that keys are numbers of lines. */
     private static final int PROBED_FILES = 4;
@@ -45,11 +45,7 @@ final class Repetitions {
         this.advice = new RepetitionAdvice(rules, rows);
     }
 
-    /**
-     * The findings, one for each other version.
-     *
-     * @param isRelevant whether a mere resemblance to a version is worth a remark
-     */
+    /** One finding for each other version. A relevant one is reported for a mere resemblance, even if no row counts twice. */
     List<Finding> find(Pending pending, Version version, Predicate<Version> isRelevant) throws IOException {
         if (!rules.asksAboutRepeats(version.stored().file())) {
             return List.of();
@@ -116,7 +112,7 @@ final class Repetitions {
                 && !Revision.of(version.name()).hasOtherMarks(Revision.of(other.name()));
     }
 
-    /** A corrected copy may equal another month. The answer that replaces its original must not end that month. */
+    /** "May corrected" may repeat both May and June. Only the finding about May stays, so that the answer "replace" does not end June. */
     private List<Finding> onlyAboutOriginal(Version version, List<Finding> all) {
         List<Finding> ofOtherDates = all.stream()
                 .filter(finding -> rules.areOfTwoDates(version, finding.other()))
@@ -143,7 +139,7 @@ final class Repetitions {
                                 && other.facts().span().isPresent());
     }
 
-    /** Keys that the rows contradict identify nothing. Both files count if neither their rows nor their names are alike. */
+    /** Equal keys mean nothing if the rows contradict them. Both files should then count, unless their rows or their names are alike. */
     private Finding checkKey(Version version, Shared shared, Finding finding) throws IOException {
         Version other = finding.other();
         if (finding.recommended() == Answer.ADD
@@ -221,7 +217,7 @@ final class Repetitions {
                 : all;
     }
 
-    /** Months are often alike, so only a file with all rows of the other is suspect. A time of modification states no period. */
+    /** Whether two files state different dates, and neither has all rows of the other. Months often share some rows. */
     private boolean isOtherPeriod(Version version, Version other, Shared shared) {
         return rules.areOfTwoDates(version, other)
                 && version.facts().date().isPresent()

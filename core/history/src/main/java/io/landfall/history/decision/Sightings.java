@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What happens in the folder: new contents, known bytes, renames, and files that leave. */
+/** Applies what a scan saw to the history. New bytes go to {@link Admission}; known bytes are a copy, a rename, or a file put back. */
 final class Sightings {
     private final RelationRules rules;
     private final Displacement displacement;
@@ -98,7 +98,7 @@ final class Sightings {
                 || (!isOtherSender && !isOtherDate && rules.skipsCopies());
     }
 
-    /** A stock may return to that of an earlier day. If only the time of modification dates it, it has the same bytes. */
+    /** Whether known bytes are a new snapshot: an undated list of stock may change on Tuesday, and be that of Monday again on Wednesday. */
     private static boolean isSnapshotAgain(Pending pending, RelationRules rules, Version version) {
         return rules.is(SeriesRules.Kind.SNAPSHOTS)
                 && version.facts().date().isEmpty()

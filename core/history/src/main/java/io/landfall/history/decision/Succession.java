@@ -23,10 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides what a version means for the earlier ones of its path: an edit, a further version, or a name that is used again. */
+/**
+ * Decides what new content means for the earlier versions of its path. If {@code sales.csv} is saved again with most of its rows,
+ * that is an edit. With the stock of another day, it is a further export. With other rows, the name is used again.
+ */
 final class Succession {
-    private static final int TENTH = 10;
-
     private final RelationRules rules;
     private final VersionRows rows;
     private final Displacement displacement;
@@ -124,10 +125,10 @@ final class Succession {
     }
 
     static boolean isClearlyFewer(long rows, long before) {
-        return TENTH * (before - rows) > before;
+        return 10 * (before - rows) > before;
     }
 
-    /** The commit needs this effect anyway, so a plain edit is compared only once. It misses rows that moved to another month. */
+    /** How many rows of the earlier version remain. The effect, which the commit needs anyway, misses rows that moved to another month. */
     long kept(Version version, Version before) throws IOException {
         Effect effect =
                 rows.effect(List.of(new Selection(before, RowSet.ALL)), List.of(new Selection(version, RowSet.ALL)));
@@ -139,7 +140,7 @@ final class Succession {
                 : kept;
     }
 
-    /** What holds even if the version waits: it ends the waiting ones that it edits, and those that were renamed leave its path. */
+    /** Ends the waiting versions that a new one edits, and moves renamed ones to their copies. This holds even if the new one waits. */
     void clearPath(Pending pending, Version version) throws IOException {
         for (Version waiting :
                 redated(pending, version, Status.WAITING).stream().toList()) {
@@ -235,8 +236,8 @@ final class Succession {
     }
 
     /**
-     * The last version of a path with a status, if a new one has its figures under an earlier date, or under the same day of another
-     * year. Equal figures of a later month may be rents.
+     * The version whose date a new one corrects: it has the same totals, and an earlier date or the same day of another year.
+     * Equal totals in a later month prove nothing, since rents repeat every month.
      */
     private Optional<Version> redated(Pending pending, Version version, Status status) throws IOException {
         if (!rules.hasSeries()
@@ -285,7 +286,6 @@ final class Succession {
                 .map(LocalDateTime::toLocalDate);
     }
 
-    /** Whether two versions have as many rows, and the same totals. */
     private boolean haveSameTotals(Version version, Version other) throws IOException {
         if (version.stored().rows() != other.stored().rows()) {
             return false;
@@ -294,7 +294,7 @@ final class Succession {
         return !totals.isEmpty() && totals.equals(rows.totals(List.of(new Selection(other, RowSet.ALL))));
     }
 
-    /** Only then is it safe to keep what a version has overwritten. Otherwise that may have been the wrong file, or had wrong dates. */
+    /** Whether a version follows the one that it has overwritten, or has another sender. Only then is keeping both recommended. */
     private boolean isNextPeriod(Version version, Version before) throws IOException {
         boolean isLater = version.spans(before, Succession::hasMovedOn)
                 .or(() -> lastDay(version).flatMap(now -> lastDay(before).map(now::isAfter)))
@@ -328,7 +328,7 @@ final class Succession {
         return false;
     }
 
-    /** Puts a version into the line of the last ended one that it edits, so that the two don't come back together. */
+    /** A line is a version with its edits. Puts a version into that of the last ended one that it edits, so that the two never both count. */
     private void joinLine(Pending pending, Version version, List<Version> ended) throws IOException {
         for (Version before : editable(pending, version, ended)) {
             if (relate(version, before).isEdit()) {

@@ -36,11 +36,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The date that a file is "as of", from where {@code landfall.series} says. Landing pins it among the file's parameters. An empty
- * result means that the time of modification stands for it.
+ * Finds the date that a file is "as of", such as that in {@code stock 2026-03-31.csv}. {@code landfall.series} says where to look, and
+ * {@link #pinned} stores it among the parameters of the file. An empty result means that the time of modification stands for it.
  */
 public final class FileDates {
-    /** Reason for a file without a date. */
     public static final String REASON = "no-date";
 
     private static final String TITLE = "title.";

@@ -32,13 +32,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Settles what is left after the names are matched: renamed, added and missing columns. */
+/** Handles the fields and columns that {@link ColumnNames} could not pair: it asks whether "Amount" is now "Net amount", for example. */
 public final class ColumnMatch {
 
     /** More renamed columns than this are another table, whatever its width, if each is a question of its own. */
     private static final int MAX_QUESTIONS = 20;
 
-    /** The same if all are one question. */
+    /** The limit of renamed columns if one question covers them all. */
     private static final int MAX_COMPARED = 500;
 
     private final DatasetContract contract;
@@ -167,7 +167,7 @@ public final class ColumnMatch {
                 && column.type() instanceof ColumnType.Text;
     }
 
-    /** False if this is another table, which release 1.0 sealed all the same. */
+    /** Asks which missing columns were renamed. Another table is refused, or gives false if the policy never lets the file wait. */
     private boolean findRenames() throws UnreadableFileException {
         boolean grows = DoubtPolicy.of(contract).grows();
         Optional<String> answer = grows ? decisions.take(idOfAll(frame)) : Optional.empty();
@@ -313,7 +313,6 @@ public final class ColumnMatch {
         }
     }
 
-    /** The fields that have a column. */
     private List<Integer> matchedFields() {
         return IntStream.range(0, columnOfField.length)
                 .filter(field -> columnOfField[field] >= 0)
@@ -373,7 +372,6 @@ public final class ColumnMatch {
         return hasOwnName(field) ? Question.HEADER_PREFIX + frame.names().get(field) : "field:" + (field + 1);
     }
 
-    /** The units that {@link #settle} has found. */
     public FieldUnits units() {
         return units;
     }

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scores the frames that the first rows of a table of values may have: one for each line that may end a header, and one without a
- * header. A frame scores the signs of that line, less the rows that it makes titles and the names that it leaves among the rows.
+ * Finds the header among the first lines of a table of values. Each line that may end a header is a candidate, and so is no header.
+ * A candidate scores its {@link Sign}, and loses for data above it and for other lines of names below it.
  */
 public final class HeaderChoice {
     /** How far below the first row of data a header may be. */
@@ -86,11 +86,7 @@ public final class HeaderChoice {
                         .orElse(0);
     }
 
-    /**
-     * Chooses.
-     *
-     * @param isUnsettled whether no contract says that there is a header, so that weak signs of one are worth a question
-     */
+    /** The header is unsettled if no contract says that there is one. Weak signs of a header then raise a question. */
     public static Choice among(List<Row> rows, RowShape shape, boolean isUnsettled) {
         HeaderChoice choice = new HeaderChoice(rows, shape, isUnsettled);
         Optional<Candidate> best = IntStream.range(Math.max(0, choice.dataStart - MAX_ABOVE), choice.seen.size())
@@ -148,7 +144,7 @@ public final class HeaderChoice {
                 .anyMatch(text -> !text.isEmpty() && text.chars().noneMatch(Character::isLetter));
     }
 
-    /** Of a line above the data that has no plain names. */
+    /** The sign of a header for a line that does not consist of plain names, such as "2024, 2025, 2026". */
     private @Nullable Sign weakSign(int at, boolean fits, boolean isBelowNames, boolean isUnsettled) {
         Row row = rows.get(at);
         boolean followsScale = seen.stream().anyMatch(line -> line.fits && line.isComplete);
@@ -233,7 +229,6 @@ public final class HeaderChoice {
         return (isApart && !isTable && 2 * top < rows.size() ? Sign.SETTINGS_ABOVE : Sign.ROWS_ABOVE).asHeader();
     }
 
-    /** What the lines below a header cost that could be one themselves. */
     private double scoreOfNamesBelow(int last) {
         return IntStream.range(last + 1, seen.size())
                 .filter(at -> seen.get(at).asHeader.isPresent() && !isUnits(at) && !isDistantComment(at))

@@ -63,7 +63,7 @@ final class SheetChoice {
         return visible;
     }
 
-    /** At least one. If no sheet has the table, it is the one whose refusal explains most. */
+    /** The sheets to read. If none has the table, it is the closest one, so that its refusal explains what is missing. */
     List<Sheet> of(Book book) throws IOException {
         Sheet first = book.sheets().get(0);
         Set<Sheet> others = book.sheets().stream()
@@ -98,7 +98,7 @@ final class SheetChoice {
         return chosen;
     }
 
-    /** The only sheet that a contract with a place, or one of release 1.0, reads; none if it is missing. */
+    /** The sheet that the contract names or numbers, or else the first; none if it is missing. */
     private List<Sheet> declared(Book book) {
         String place = contract.place().orElse("1");
         return book.sheets().stream()
@@ -108,7 +108,7 @@ final class SheetChoice {
                 .toList();
     }
 
-    /** A cover may happen to name a column. */
+    /** Whether the first sheet is more than a cover. A cover may happen to name one column, while another sheet has many. */
     private boolean hasTable(Sheet first, Book book) throws IOException {
         int count = match(first).count();
         for (Sheet other : book.sheets()) {
@@ -209,7 +209,6 @@ final class SheetChoice {
                         && contract.columns().get(index).presence() == Column.Presence.MANDATORY);
     }
 
-    /** Asks whether a doubtful sheet is to be read. */
     static boolean isWanted(Question question, Decisions decisions) throws UnreadableFileException {
         return decisions.decide(question).equals(Decisions.KEEP);
     }

@@ -48,7 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Finds the layout of a table below its head: columns, lines that are no rows, and spellings, in this order. */
+/** Finds the layout of a table whose header is known: its columns, the lines that are no rows, and the spellings, in this order. */
 public final class TableFinder {
     private final Terms terms;
     private final DatasetContract contract;
@@ -70,7 +70,6 @@ public final class TableFinder {
         }
     }
 
-    /** Finds the tables of one file. */
     public TableFinder(Terms terms) {
         this.terms = terms;
         this.contract = terms.contract();
@@ -83,7 +82,7 @@ public final class TableFinder {
         return withoutSkipped(body, lines(body, frame, marks));
     }
 
-    /** What the lines below such a frame are. */
+    /** Which lines are no rows, below a frame that was found without a contract. */
     public static Lines lines(Grid body, Frame frame, List<Mark> marks) throws IOException {
         return BodyReading.of(
                         SpannedNames.withTotalsInPlace(body, frame),
@@ -97,7 +96,6 @@ public final class TableFinder {
                 .lines(frame);
     }
 
-    /** The rows of data in a body. */
     public static Grid withoutSkipped(Grid body, Lines lines) {
         SkippedLines skipped = new SkippedLines(lines.skipped());
         return taker -> body.read(row -> skipped.contains(row.line()) || taker.take(row));
@@ -131,7 +129,6 @@ public final class TableFinder {
         return new Columns(frame, columnOfField, match.settle(true), match.units());
     }
 
-    /** Whether each column with a position has its header there. */
     private boolean hasHeadersAtPositions(List<String> header) {
         return contract.columns().stream()
                 .allMatch(column -> column.position() == 0
@@ -156,7 +153,6 @@ public final class TableFinder {
                 sampled);
     }
 
-    /** The layout of a table on a sheet. */
     Table ofSheet(int entry, SheetHead head) throws IOException {
         Columns columns = match(head.frame(), head.columns());
         Syntax syntax = head.sheet().syntax();

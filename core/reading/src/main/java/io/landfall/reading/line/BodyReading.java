@@ -85,7 +85,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         for (Breakdown breakdown : breakdowns) {
             decisions.check(breakdown.check(body));
         }
-        // The weakest source holds for all lines that the questions about this body have settled.
+        // If one answer about this body was only assumed, all lines that its questions settled count as assumed.
         Source source = decisions.sources().stream()
                 .skip(askedBefore)
                 .max(Comparator.naturalOrder())
@@ -143,7 +143,6 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         return !body.lines.isEmpty() && body.frame.rows().stream().anyMatch(Row::isOfSheet);
     }
 
-    /** Asks whether the lines are one table at all. */
     private static void askWhetherOneTable(Body body, LineDoubts doubts, Decisions decisions) throws IOException {
         if (body.shape.kinds().equals(List.of(CellKind.TEXT))) {
             Optional<String> unsplit = UnsplitLines.among(
@@ -165,7 +164,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         if (doubts.leaveOutParts()) {
             sums = evidence.read();
         }
-        // Among folded rows, only a label or an empty cell shows a sum.
+        // In a very long table, rows are added up to save memory. A sum that looks like a row is then not found.
         if (body.figures.isFolded()
                 && body.where(line -> line.role == Role.SUM && line.isUsual()).size() > 1) {
             decisions.confirms(LineQuestions.tooLong(body.frame.scope(), body.figures.limit()));
@@ -200,7 +199,6 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
                                 line -> line.index >= sum.first() && sum.parts().get(line.index - sum.first()));
     }
 
-    /** Says once that a row with the label of a total is stored. */
     private static void noteKeptTotal(Body body, Decisions decisions) throws IOException {
         List<Line> kept = body.where(line -> line.isRow()
                 && !line.isFixed

@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Adds what the arithmetic shows to the signs of the lines, and lets the {@link Grammar} give them their roles. */
+/** Gives the lines the {@link Sign}s that follow from the sums of {@link SumFinder}, and lets the {@link Grammar} choose their roles. */
 final class Evidence implements Clues {
-    /** The signs that each reading gives anew. */
+    /** These signs depend on the sums and roles found so far, so each pass clears them. */
     private static final List<Sign> OF_READING = List.of(
             Sign.OUTLINED,
             Sign.DIFFERENCE,
@@ -39,15 +39,15 @@ final class Evidence implements Clues {
             Sign.NAMED_LIKE_SUMS,
             Sign.LIKE_HEADINGS);
 
-    /** The odds from which a sum proves that its parts are no sums of anything else. */
+    /** A sum is firm from odds of 100 to 1, as a power of ten. Its parts are then hardly sums themselves. */
     private static final double FIRM = 2;
 
     private static final int MAX_COMPARED = 300;
 
-    /** Those of two months without any payment. */
+    /** A statement of two months without payments has only four lines: its opening and closing balances. */
     private static final int MAX_QUIET_BALANCES = 4;
 
-    /** A line has more than its rows list, rather than a wrong sum, if it is so many times as large in each of several columns. */
+    /** A line includes more than the listed rows if it exceeds their sum by this factor in several columns. */
     private static final double BEYOND_ROWS = 1.25;
 
     private static final int MIN_COLUMNS_BEYOND = 3;
@@ -70,7 +70,7 @@ final class Evidence implements Clues {
         this.areNamelessRare = 10 * body.count(Sign.NO_NAME) < lines.size();
     }
 
-    /** Where no such line looks like a row, other signs suffice. A table that has many lines with such a name lists balances. */
+    /** Finds the balances that a bank writes like payments. If most lines are called a balance, they are the rows of the table. */
     private void signBalances() {
         if (2 * body.count(Sign.BALANCE_WORD) > lines.size() + MAX_QUIET_BALANCES) {
             lines.forEach(line -> line.set(Sign.BALANCE_WORD, false));
@@ -279,7 +279,7 @@ final class Evidence implements Clues {
         }
     }
 
-    /** Whether a first line with only a word of totals to show has far more than all rows, so that they can't take its place. */
+    /** Whether a first line such as "Total workforce" has far more than all rows together, so that they can't take its place. */
     private boolean exceedsAllRows(Line line) {
         if (!line.has(Sign.NAMED)
                 || !line.has(Sign.AT_START)

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a clear leader, and asks where a rival reading is close. Lines are asked about by topic, so that one answer holds for all of
- * them and for later files; such an answer also overrules a clear leader. Where the contract does not ask, they stay rows, with a warning.
+ * Decides which lines are left out without a question, and asks about those that are nearly as likely to be rows. One question covers
+ * all lines of a topic, such as sums, and its answer holds for later files. Where the contract does not ask, they stay rows, with a warning.
  */
 final class LineDoubts {
-    /** The margin from which a line with figures is clearly no row, and one without, which changes no total. */
+    /** The {@link Line#margin} from which a line is clearly no row. One without figures needs less, since it changes no total. */
     private static final double CLEAR = 2;
 
     private static final double CLEAR_WITHOUT_FIGURES = 0.6;
@@ -97,7 +97,6 @@ final class LineDoubts {
         }
     }
 
-    /** The first of the lines without values that end with one. */
     private Line startOfBlock(Line line) {
         int at = line.index;
         while (at > 0
@@ -124,7 +123,7 @@ final class LineDoubts {
         return named > 0 && named >= unnamed && 3 * Set.copyOf(names.texts()).size() > 2 * names.filled();
     }
 
-    /** Returns whether lines were left out, so that the others must be read again. */
+    /** Asks about lines such as "of which". Returns whether they were left out, so that the others must be read again. */
     boolean leaveOutParts() throws IOException {
         Parts parts = Parts.in(body);
         if (parts.lines().isEmpty()

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Gives each line the signs of its place among the others. They do not depend on any reading, and are given once. */
+/** Gives each line the signs of its position, such as "last line, after a gap". They depend on no role, so they are given once. */
 final class PositionSigns {
     /** The most lines with figures that stand apart at the end of a table. */
     static final int MAX_LAST_BLOCK = 4;
@@ -46,7 +46,7 @@ final class PositionSigns {
         signs.confirmLastRows();
     }
 
-    /** What most lines lack sets none of them apart. */
+    /** An empty name sets no line apart if most lines have one, or if it is only written once for several rows. */
     private void dropCommonLackOfNames() {
         boolean isBelowTotal = false;
         for (Line line : lines.subList(lastIndexOf(line -> line.isUsual() && line.has(Sign.NAMED)) + 1, lines.size())) {
@@ -65,7 +65,7 @@ final class PositionSigns {
         }
     }
 
-    /** Nor does what most lines have. */
+    /** Bold type, gaps and capitals set no line apart if most lines have them. */
     private void dropCommonLooks() {
         int all = lines.size();
         boolean areBold = 10 * body.count(Sign.BOLD) > 7L * all;
@@ -210,7 +210,6 @@ final class PositionSigns {
                 && first.get(0).isUsual();
     }
 
-    /** Whether the first line is in the lowest quarter of each column, as no total or mean is. */
     private boolean startsInLowestQuarter(List<Line> first) {
         return IntStream.range(0, figures.columns()).allMatch(column -> {
             double own = figures.value(first.get(0).index, column);

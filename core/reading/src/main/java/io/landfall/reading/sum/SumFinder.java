@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the lines that are the sums of their neighbours. It serves every path by which a file is read.
+ * Finds the lines that are the sums of their neighbours. Evidence and the weights below are odds, as powers of ten.
  *
  * <ol>
  *   <li>{@link Matches} chooses the sums among the lines. Each takes the place of its parts, and the next level is searched.
@@ -37,7 +37,7 @@ public final class SumFinder {
     /** What each of several sums gains if they leave no line over. */
     private static final double OF_FULL_COVER = 0.5;
 
-    /** What a line needs for further parts, if it already has a place in a sum; more among many such lines. */
+    /** The evidence that a line needs to be a sum, if it is a sum or a part of one already. The more such lines, the more it needs. */
     private static final double MIN_BEYOND = 2.7;
 
     /** The first and the last line are likelier sums than others. */
@@ -58,7 +58,9 @@ public final class SumFinder {
 
     private final Map<Integer, double[]> sumsOfParts = new HashMap<>();
     private final List<Found> found = new ArrayList<>();
+    /** The lines that are not yet parts of a sum. */
     private int[] remaining;
+
     private double leadOfHeads;
     private int depth;
 
@@ -207,7 +209,7 @@ public final class SumFinder {
         return false;
     }
 
-    /** Searches a second list for a sum, and parts for the outermost part of a sum, which would lie beyond that sum's run. */
+    /** Searches sums that the levels hide: a total with a second breakdown, or a first or last part with parts of its own beyond the run. */
     private boolean searchBeyond() {
         BitSet outermost = new BitSet();
         found.forEach(sum -> outermost.set(sum.line < sum.parts[0] ? sum.parts[sum.parts.length - 1] : sum.parts[0]));
@@ -312,7 +314,7 @@ public final class SumFinder {
         return withExtents(evidence);
     }
 
-    /** Plain sums support plain ones, and those with a hint each other. */
+    /** 1 for a sum with a hint, such as the label "Total", and 0 for a plain one. Only sums of one group support each other. */
     private int group(Found sum) {
         return clues.hint(sum.line) >= Clues.HINTED ? 1 : 0;
     }

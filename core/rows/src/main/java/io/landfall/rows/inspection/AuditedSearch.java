@@ -44,14 +44,14 @@ final class AuditedSearch {
     private final long rangeBytes;
     private boolean explainsBetter = true;
 
-    /** A search with its audit. There is none for records that name their fields. */
+    /** The result of a search. Formats such as JSON have no lines to lose, and so no audit. */
     private record Reading(Inspection found, Decisions decisions, Optional<Findings> audit) {
 
         TableLayout layout() {
             return found.layout().orElseThrow();
         }
 
-        /** The faults about lines of a body, which it would mend to take these lines as rows. */
+        /** The faults about lines that were left out below a header. Taking these lines as rows would mend them. */
         List<Finding> faults(Finding.Kind... kinds) {
             return audit.stream()
                     .flatMap(findings -> findings.of(kinds).stream())
@@ -107,7 +107,6 @@ final class AuditedSearch {
         return (passes ? askAboutLost(data, second, rows) : askAboutLost(data, first, List.of())).inspection();
     }
 
-    /** Searches and audits once. */
     private Reading searchAndAudit(List<Container.Entry> data, Decisions decisions) throws IOException {
         LayoutSearch search = new LayoutSearch(contract, container, rangeBytes, decisions);
         try {
@@ -126,7 +125,7 @@ final class AuditedSearch {
                         : Optional.empty());
     }
 
-    /** Asks about lost lines. The rows are those that this reading had to take. */
+    /** Searches once more unless the answer is to leave the lost lines out. That search keeps {@code rows} as rows, too. */
     private Reading askAboutLost(List<Container.Entry> data, Reading reading, List<Finding> rows) throws IOException {
         Decisions decisions = reading.decisions;
         List<Finding> doubts = reading.faults(Finding.Kind.LOST_ROWS, Finding.Kind.LOST);

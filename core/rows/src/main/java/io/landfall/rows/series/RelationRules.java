@@ -26,7 +26,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What a contract says about the relation of its files. Without a series, the properties of 1.0 and 1.1 are presets. */
+/**
+ * How the files of a dataset relate by its contract: which is later, and whose rows displace whose. Without {@code landfall.series},
+ * older keys such as {@code sameKey} and {@code landfall.delivery} decide.
+ */
 public final class RelationRules {
     private final DatasetContract contract;
     private final List<String> key;
@@ -78,7 +81,6 @@ public final class RelationRules {
         return order;
     }
 
-    /** The day of a snapshot. */
     public LocalDate day(Version version) {
         return version.date(zone).toLocalDate();
     }
@@ -110,6 +112,7 @@ public final class RelationRules {
         return contract.series().isPresent();
     }
 
+    /** Whether each file has all rows of its days, as an export of the last 90 days has. */
     public boolean isComplete() {
         return is(Kind.OVERLAPPING) && contract.series().orElseThrow().complete();
     }

@@ -20,11 +20,11 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Applies the formulas of a fixed form to its grid of lines and columns. It says which of them govern a cell, and gives a ratio the
- * total that its formula makes of other totals. A dataset that is no form has no formulas.
+ * Applies the formulas of a fixed form to its grid of lines and columns. A ratio is never added: the margin of four branches is
+ * their total profit divided by their total revenue. A dataset that is no form has no formulas.
  */
 public final class FormFormulas {
-    /** Ratios of ratios; ends circular formulas. */
+    /** How deep formulas may refer to other formulas. This also ends circular ones. */
     private static final int MAX_DEPTH = 4;
 
     private final TotalRules rules;
@@ -33,7 +33,7 @@ public final class FormFormulas {
     private final Map<String, String> lines;
     private final Set<String> unsummed;
 
-    /** With other formulas than those of the contract. */
+    /** Applies the given formulas instead of those of the contract. */
     public FormFormulas(DatasetContract contract, List<FormFormula> all) {
         this.rules = TotalRules.of(contract);
         this.all = List.copyOf(all);
@@ -44,7 +44,7 @@ public final class FormFormulas {
         this.unsummed = lines.values().stream().filter(rules::neverAdds).collect(Collectors.toSet());
     }
 
-    /** Parses those of a contract, so keep the result. */
+    /** Parses the formulas of a contract, so keep the result. */
     public static FormFormulas of(DatasetContract contract) {
         List<FormFormula> all = new ArrayList<>();
         contract.overview().summaries().form().ifPresent(form -> {
@@ -61,7 +61,6 @@ public final class FormFormulas {
                 .toList();
     }
 
-    /** Whether a dataset is a form with formulas. */
     public static boolean areIn(DatasetContract contract) {
         return contract.overview()
                 .summaries()
@@ -115,8 +114,8 @@ public final class FormFormulas {
     }
 
     /**
-     * The formulas of a cell in a declared line. Those of the line come first, except in a column of ratios. A line of ratios is
-     * compared by a column such as "deviation", but never added by one such as "all shops".
+     * The formulas that apply to a cell. Those of its line win, except in a column of ratios. In a line of ratios such as "Margin", a
+     * column such as "plan - fact" applies, but one that adds, such as "shop A + shop B", never does.
      */
     public List<FormFormula> at(String line, String column) {
         boolean isAmount = measures.contains(column) && rules.measure(column).summary() != Measure.Summary.MEAN;

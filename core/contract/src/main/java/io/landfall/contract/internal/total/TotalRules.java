@@ -27,7 +27,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How a dataset is added up, by {@code landfall.overview} and {@code landfall.series}. Every total comes from here. */
+/**
+ * How each number of a dataset is totalled: sales are added, a headcount takes the last value, and a price takes a mean. Every total
+ * comes from here. A "unit" separates totals that must not be added: kg and pieces, or the lines of a fixed form.
+ */
 public final class TotalRules {
 
     private static final long MICROS_PER_DAY = 86_400_000_000L;
@@ -114,7 +117,6 @@ public final class TotalRules {
                 .toList());
     }
 
-    /** The day of a snapshot. */
     public LocalDate day(Version version) {
         return version.date(zone).toLocalDate();
     }
@@ -163,7 +165,7 @@ public final class TotalRules {
                 : Total.plain(measure, rows);
     }
 
-    /** Equal for the rows of which only the last count. A year to date is never that of snapshots, so its time is in microseconds. */
+    /** Of the rows in a group, only the last count: those of a sender, and of one year for a year to date. Its time is in microseconds. */
     private static String groupOfLast(Measure measure, String sender, Total.Part rows) {
         if (!measure.isYearToDate()) {
             return sender;
@@ -185,7 +187,6 @@ public final class TotalRules {
                 .toList();
     }
 
-    /** How many decimals of a mean are shown. */
     public int digitsOfMean(Measure measure) {
         ColumnType type =
                 contract.columns().get(contract.indexOf(measure.column())).type();
@@ -216,7 +217,6 @@ public final class TotalRules {
                         && form().filter(form -> form.takesFirst(unit)).isPresent();
     }
 
-    /** How any column of numbers is summarised. */
     public Measure measure(String column) {
         return measures.computeIfAbsent(column, this::findMeasure);
     }
