@@ -1,12 +1,14 @@
 package io.landfall.job;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.reading.Question;
 import org.junit.jupiter.api.Test;
 
@@ -38,10 +40,28 @@ class QuestionsArchitectureTest {
     }
 
     @Test
-    void onlyThePolicyAndTheParserOfContractsBranchOnTheMode() {
+    void onlyTheExitsApplyThePolicy() {
+        assertThat(CLASSES.stream()
+                        .filter(type -> type.getDirectDependenciesFromSelf().stream()
+                                .anyMatch(
+                                        use -> use.getTargetClass().getName().startsWith(DoubtPolicy.class.getName())))
+                        .map(type -> type.getName().replaceFirst("\\$.*", ""))
+                        .filter(name -> !name.endsWith("Test"))
+                        .distinct())
+                .containsExactlyInAnyOrder(
+                        DoubtPolicy.class.getName(),
+                        "io.landfall.reading.decision.Decisions", // doubts about one file
+                        "io.landfall.history.decision.Doubts", // doubts about its relation to other files
+                        "io.landfall.history.unusual.Comparison", // whether the job holds an unusual file
+                        "io.landfall.history.comparison.Comparing"); // applies nothing: notices that a new contract has
+        // another policy
+    }
+
+    @Test
+    void onlyContractsBranchOnTheMode() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.landfall.contract.dataset", "io.landfall.contract.internal.policy")
+                .resideOutsideOfPackage("io.landfall.contract.dataset")
                 .should()
                 .accessClassesThat()
                 .belongToAnyOf(ReadingRules.Mode.class)

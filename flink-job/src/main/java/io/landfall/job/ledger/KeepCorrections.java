@@ -9,7 +9,6 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.KeptCompanion;
@@ -160,8 +159,7 @@ public final class KeepCorrections {
 
     /** Without a series, a copy counts while it asks. */
     private boolean isOpen(Version version) {
-        return (version.status() == Decision.Status.WAITING
-                        || !DoubtPolicy.of(rules.contract()).asksAboutOtherFiles())
+        return (version.status() == Decision.Status.WAITING || !rules.hasSeries())
                 && !version.stored().file().wasCollected()
                 && version.decision()
                         .doubt()

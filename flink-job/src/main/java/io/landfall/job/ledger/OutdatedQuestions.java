@@ -7,7 +7,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.InvalidContractException;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.history.Place;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -44,7 +43,7 @@ final class OutdatedQuestions {
 
     /** Claims a new generation for each such file at the given paths, so that the job reads it again. */
     List<Claim> claim(DatasetContract contract, Predicate<String> paths) throws IOException {
-        List<FileRef> asking = !DoubtPolicy.of(contract).grows()
+        List<FileRef> asking = !contract.grows()
                 ? List.of()
                 : commits.read(
                         contract.dataset(),

@@ -4,7 +4,6 @@ import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.HeldChange;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -51,7 +50,7 @@ public final class OutdatedRows {
         KnownFiles files = new KnownFiles(hdfs);
         PinnedContracts contracts = new PinnedContracts(hdfs);
         DatasetContract pinned = contracts.of(dataset, held.subject());
-        Set<Version> kept = DoubtPolicy.of(pinned).rereadsStoredFiles()
+        Set<Version> kept = pinned.rereadsStoredFiles()
                 ? Set.of()
                 : Set.copyOf(new OutdatedVersions(hdfs).all(contracts.of(dataset, held.contract()), files));
         List<Version> readable = new ArrayList<>();

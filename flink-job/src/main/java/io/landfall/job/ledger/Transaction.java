@@ -9,7 +9,6 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.message.Message;
@@ -266,9 +265,7 @@ final class Transaction {
     private void review() throws IOException {
         Comparing under = prepare();
         int stillWaiting = 0;
-        while (DoubtPolicy.of(under.contract()).asksAboutOtherFiles()
-                && !unreviewed.isEmpty()
-                && stillWaiting < MAX_STILL_WAITING) {
+        while (under.contract().series().isPresent() && !unreviewed.isEmpty() && stillWaiting < MAX_STILL_WAITING) {
             Change change = unreviewed.remove();
             Set<String> touched = change.versions().stream().map(Version::id).collect(Collectors.toSet());
             List<Version> due =

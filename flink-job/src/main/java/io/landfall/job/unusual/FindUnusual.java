@@ -5,7 +5,6 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
 import io.landfall.contract.ledger.LedgerEntry;
@@ -162,7 +161,7 @@ public final class FindUnusual {
     private boolean waits(LandedFile file, List<Message> notes, DatasetContract contract) throws IOException {
         return Comparison.holds(contract, notes)
                 && storedBefore(file)
-                        .map(before -> DoubtPolicy.of(contract).asksAboutOtherFiles()
+                        .map(before -> contract.series().isPresent()
                                 && !before.corrections().equals(file.corrections())
                                 && Unusual.of(before).stream().noneMatch(GrossReasons::isGross))
                         .orElse(true);

@@ -243,6 +243,41 @@ public record DatasetContract(
         return arrival.folder().filter(ArrivalRules.Folder::shared).isPresent();
     }
 
+    /** Whether only what is declared is read: {@code landfall.reading: strict}. */
+    public boolean readsOnlyDeclared() {
+        return reading.mode() == ReadingRules.Mode.STRICT;
+    }
+
+    /** Whether the declaration wins wherever it can read a file, and a layout is searched for the other files. */
+    public boolean prefersDeclared() {
+        return reading.mode() == ReadingRules.Mode.COMPATIBLE;
+    }
+
+    /** Whether each file shows its own layout and spellings, and the declaration is only the first candidate. */
+    public boolean findsLayout() {
+        return reading.mode() == ReadingRules.Mode.ASK;
+    }
+
+    /** Whether its columns, types and senders follow its files, as those of a draft do. */
+    public boolean grows() {
+        return series.isPresent() && findsLayout();
+    }
+
+    /** Whether outlines, page breaks and blocks side by side are read as such. Older contracts keep the rows that they had. */
+    public boolean readsStructure() {
+        return grows() || !reading.fromGroup().isEmpty();
+    }
+
+    /** Whether a file is searched for conflicts with the other files and senders. */
+    public boolean looksForConflicts() {
+        return series.isPresent() || !readsOnlyDeclared();
+    }
+
+    /** Whether stored files are read again without a command when the contract changes. */
+    public boolean rereadsStoredFiles() {
+        return series.isPresent();
+    }
+
     /** Its formulas, steps, rules and limits; the type is internal. */
     public Evaluation evaluation() {
         return sql.map(ContractSql::evaluation).orElse(Evaluation.NONE);

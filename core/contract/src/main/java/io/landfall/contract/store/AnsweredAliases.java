@@ -6,7 +6,6 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ContractReader.Document;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.ContractEditor;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.ledger.LedgerFiles;
 import java.io.IOException;
 import java.util.List;
@@ -27,7 +26,7 @@ public final class AnsweredAliases {
     /** Those that a contract lacks, and gets when it is applied. What the contract itself says about a header wins. */
     public List<Alias> missingIn(DatasetContract contract) throws IOException {
         List<Alias> answered = LastingAnswers.read(files, contract.dataset()).aliases();
-        if (answered.isEmpty() || DoubtPolicy.of(contract).isStrict()) {
+        if (answered.isEmpty() || contract.readsOnlyDeclared()) {
             return List.of();
         }
         Optional<String> sha256 = store.inForce(contract.dataset());

@@ -14,7 +14,6 @@ import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.FileRules.EmptyFile;
 import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
 import io.landfall.contract.dataset.ReadingRules;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.series.SeriesRules;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -171,8 +170,7 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
             breaking.add("files are read in another format");
         }
         if (!old.reading().equals(now.reading())) {
-            boolean stricter =
-                    DoubtPolicy.of(now).isStrict() && !DoubtPolicy.of(old).isStrict();
+            boolean stricter = now.readsOnlyDeclared() && !old.readsOnlyDeclared();
             boolean rescaled = !now.reading()
                     .percents()
                     .entrySet()

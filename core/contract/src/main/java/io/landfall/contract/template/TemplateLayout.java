@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.title.TitleCell;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ public final class TemplateLayout {
     /** Whether a contract can read a template. It can't if it is strict, has a cross table, or needs a certain name of the sheet. */
     public static boolean isReadBy(DatasetContract contract) {
         ReadingRules reading = contract.reading();
-        return !DoubtPolicy.of(contract).isStrict()
+        return !contract.readsOnlyDeclared()
                 && reading.unpivot().isEmpty()
                 && contract.columns().stream()
                         .filter(column -> reading.fromSheet().contains(column.name()))

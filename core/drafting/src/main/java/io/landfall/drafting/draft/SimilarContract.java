@@ -2,7 +2,6 @@ package io.landfall.drafting.draft;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.reading.header.HeaderHistory;
@@ -40,9 +39,7 @@ public record SimilarContract(String dataset, List<Message> differences) {
             Set<String> declared = sources(contract);
             long common = found.stream().filter(declared::contains).count();
             double share = common / (double) Math.max(found.size(), declared.size());
-            if (share >= most
-                    && (contract.format() == draft.format()
-                            || DoubtPolicy.of(contract).findsLayout())) {
+            if (share >= most && (contract.format() == draft.format() || contract.findsLayout())) {
                 most = share;
                 similar = contract;
             }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.policy.DoubtKind;
+import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.policy.DoubtPolicy.Effect;
 import io.landfall.contract.reading.Question;
 import io.landfall.format.source.UnreadableFileException;
@@ -35,8 +37,26 @@ class DecisionsTest {
         assertThat(decisions.decide(SHEET, "keep").replace("keep", "assumed")).isEqualTo(reading);
         assertThat(decisions.decideContent(SHEET, "keep").replace("keep", "assumed"))
                 .isEqualTo(content);
-        assertThat(decisions.policy().ofConflict()).isEqualTo(conflict);
-        assertThat(decisions.policy().ofResemblance()).isEqualTo(resemblance);
+        assertThat(decisions.ask(DoubtKind.CONTENT, SHEET).orElse("assumed")).isEqualTo(content);
+        assertThat(DoubtPolicy.effect(contract, DoubtKind.CONFLICT)).isEqualTo(conflict);
+        assertThat(DoubtPolicy.effect(contract, DoubtKind.RESEMBLANCE)).isEqualTo(resemblance);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "unusual: ignore, false",
+        "reading: ask, false",
+        "series: additions, false",
+        "reading: ask; series: additions, true"
+    })
+    void onlyAContractThatFollowsItsFilesDoubtsThousandsAndUnreadFields(String properties, boolean isRaised)
+            throws IOException {
+        DatasetContract contract = Reading.contract("{name: fruit, logicalType: string}", properties.split("; ", -1));
+        Decisions decisions = new Decisions(Map.of(), Decisions.Asker.WAIT).under(contract);
+
+        assertThat(decisions.raises(DoubtKind.THOUSANDS)).isEqualTo(isRaised);
+        assertThat(decisions.raises(DoubtKind.UNREAD_FIELD)).isEqualTo(isRaised);
+        assertThat(decisions.raises(DoubtKind.UNLABELLED_SUM)).isFalse();
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
@@ -73,8 +72,7 @@ public final class DatasetChecks {
             return new Check(kind, State.FAILS, Message.of("check.beside").with("files", names(rivals)));
         }
         FileRef file = version.stored().file();
-        if (rules.policy().ofConflict() == DoubtPolicy.Effect.NOTHING
-                || !(rules.asksAboutRepeats(file) || rules.displacesByKey(file))) {
+        if (!rules.contract().looksForConflicts() || !(rules.asksAboutRepeats(file) || rules.displacesByKey(file))) {
             return Recording.of(rules.contract()).isPresent()
                     ? new Check(kind, State.NOT_APPLICABLE)
                     : new Check(kind, State.NOT_CHECKED, Message.of("check.uncompared"));

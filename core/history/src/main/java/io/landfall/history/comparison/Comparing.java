@@ -7,6 +7,7 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
@@ -119,8 +120,8 @@ public record Comparing(RelationRules rules, StoredVersionRows rows, Decide deci
                 contract.arrival().publish().sameKey(),
                 contract.arrival().duplicates(),
                 contract.fileRules().delivery(),
-                DoubtPolicy.of(contract).ofConflict(),
-                DoubtPolicy.of(contract).ofResemblance(),
+                DoubtPolicy.effect(contract, DoubtKind.CONFLICT),
+                DoubtPolicy.effect(contract, DoubtKind.RESEMBLANCE),
                 Recording.since1970(contract),
                 TotalRules.of(contract).time(),
                 TotalRules.of(contract).zone());

@@ -6,7 +6,6 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.Doubts.Case;
 import io.landfall.rows.series.RelationRules;
@@ -61,7 +60,7 @@ final class Admission {
         Optional<Pending> known = answeredUnasked(pending, open, lasting);
         if (known.isPresent()) {
             pending.merge(known.get());
-        } else if (open.waits() || closed.areTouched(pending, open.trial())) {
+        } else if (open.findings().stream().anyMatch(doubts::asks) || closed.areTouched(pending, open.trial())) {
             updateDoubt(pending, open);
         } else {
             pending.merge(open.trial());
@@ -105,7 +104,7 @@ final class Admission {
                         : placed.with(placed.decision().to(Status.ACCEPTED, "")));
         losses.addAll(deliveries.replaceByOrder(trial, trial.get(version.id())));
         Doubts.markAmber(trial, version.id(), losses);
-        return new Case(version.id(), trial, corrections.inPlaceOf(pending, trial, version, ending));
+        return doubts.about(version.id(), trial, corrections.inPlaceOf(pending, trial, version, ending));
     }
 
     /** Whether an edit that does not count yet must still end the version that it edits, which an order about other files does not name. */
@@ -203,14 +202,14 @@ final class Admission {
             found.forEach(loss ->
                     trial.put(loss.other().with(loss.other().decision().to(Status.OVERWRITTEN, later))));
             Doubts.markAmber(trial, later, found);
-            return new Case(id, trial, List.of());
+            return doubts.about(id, trial, List.of());
         }
         List<Finding> foreign = overlaps.foreign(pending, pending.get(id)).stream()
                 .filter(finding ->
                         !moves.wasMovedAway(trial, trial.get(finding.other().id())))
                 .toList();
         if (!foreign.isEmpty()) {
-            return new Case(id, trial, foreign);
+            return doubts.about(id, trial, foreign);
         }
         for (Finding finding : compare(trial, trial.get(id), pending::counts)) {
             boolean isKnown = found.stream()
@@ -229,16 +228,16 @@ final class Admission {
                         && finding.rows() <= known.rows());
             }
         }
-        if (!new Case(id, trial, found).waits()) {
+        if (found.stream().noneMatch(doubts::asks)) {
             found.addAll(corrections.in(pending, List.of(trial), id));
             base.ifPresent(old -> found.addAll(WaitingCorrections.sideEffects(pending, trial, old, trial.get(id))));
         }
-        return new Case(id, trial, found);
+        return doubts.about(id, trial, found);
     }
 
     /** If B is amber about A, and A is edited, the doubt stays at B. Asked at the edit, the same answer would let the other file win. */
-    private static boolean keepsDoubtAtOther(Pending trial, Version edit, Finding finding) {
-        boolean isOpen = finding.weight() == DoubtPolicy.Effect.AMBER
+    private boolean keepsDoubtAtOther(Pending trial, Version edit, Finding finding) {
+        boolean isOpen = doubts.isAmber(finding)
                 && !finding.isOnlyAccepted()
                 && finding.other().decision().doubt().stream()
                         .flatMap(doubt -> doubt.others().stream())
@@ -249,7 +248,7 @@ final class Admission {
             Doubts.markAmber(
                     trial,
                     finding.other().id(),
-                    List.of(Finding.of(finding.topic(), edit, finding.rows(), finding.weight(), Answer.UPDATE)));
+                    List.of(Finding.of(finding.topic(), edit, finding.rows(), finding.kind(), Answer.UPDATE)));
         }
         return isOpen;
     }
@@ -282,7 +281,7 @@ final class Admission {
         moves.doubted(pending, version)
                 .filter(moved -> found.stream().noneMatch(known -> known.other().equals(moved.other())))
                 .ifPresent(found::add);
-        return new Case(id, pending.fork(), found);
+        return doubts.about(id, pending.fork(), found);
     }
 
     /** Of a version that counts again and a newer one that repeats it, the newer is doubted. Returns the ids of those. */
@@ -294,7 +293,7 @@ final class Admission {
                 Doubts.markAmber(
                         pending,
                         other.id(),
-                        List.of(Finding.of(Topic.REPEATS, version, finding.rows(), finding.weight(), Answer.UPDATE)));
+                        List.of(Finding.of(Topic.REPEATS, version, finding.rows(), finding.kind(), Answer.UPDATE)));
                 newer.add(other.id());
             }
         }
@@ -440,7 +439,7 @@ final class Admission {
         }
         displacement.retryComparisons(pending, id);
         answering.confirm(pending, id, caseOfAccepted(pending, id).findings());
-        updateDoubt(pending, new Case(id, pending.fork(), List.of()));
+        updateDoubt(pending, doubts.about(id, pending.fork(), List.of()));
     }
 
     /** Gives an accepted version other rows, unless they alter a closed period, or a correction raises a new question. */
@@ -478,7 +477,7 @@ final class Admission {
         if (rules.hasSeries()) {
             found.addAll(compare(trial, version, before::counts));
         }
-        found.removeIf(finding -> finding.weight() != DoubtPolicy.Effect.QUESTION);
+        found.removeIf(finding -> !doubts.asks(finding));
         return found;
     }
 }

@@ -4,6 +4,7 @@ import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.rows.series.RelationRules;
 import java.io.IOException;
@@ -80,8 +81,8 @@ final class Deliveries {
                         other,
                         other.stored().rows(),
                         other.sender().isEmpty() && !version.sender().isEmpty()
-                                ? rules.policy().ofConflict()
-                                : rules.policy().ofResemblance(),
+                                ? DoubtKind.CONFLICT
+                                : DoubtKind.RESEMBLANCE,
                         Doubt.Answer.REPLACE))
                 .toList();
     }

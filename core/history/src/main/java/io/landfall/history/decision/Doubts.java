@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Makes one question of the findings about a version. Each answer is tried to get its effect. */
+/** Applies the {@link DoubtPolicy} to the findings about a version, and makes one question of them. Each answer is tried to get its effect. */
 final class Doubts {
     private static final int MAX_REASONS = 5;
 
@@ -55,7 +55,6 @@ final class Doubts {
     record Case(String id, Pending trial, List<Finding> findings) {
         Case {
             findings = findings.stream()
-                    .filter(finding -> finding.weight() != DoubtPolicy.Effect.NOTHING)
                     .sorted(Comparator.comparing(Finding::topic)
                             .thenComparing(finding -> finding.other().id()))
                     .toList();
@@ -65,10 +64,6 @@ final class Doubts {
             Stream<Finding> others =
                     findings.stream().filter(finding -> lost.isEmpty() || finding.topic() != Topic.CORRECTED);
             return new Case(id, trial, Stream.concat(others, lost.stream()).toList());
-        }
-
-        boolean waits() {
-            return findings.stream().anyMatch(finding -> finding.weight() == DoubtPolicy.Effect.QUESTION);
         }
 
         boolean isForeign() {
@@ -115,6 +110,24 @@ final class Doubts {
                     .distinct()
                     .toList();
         }
+    }
+
+    /** The case of those findings that have an effect under the contract. */
+    Case about(String id, Pending trial, List<Finding> findings) {
+        return new Case(
+                id,
+                trial,
+                findings.stream()
+                        .filter(finding -> asks(finding) || isAmber(finding))
+                        .toList());
+    }
+
+    boolean asks(Finding finding) {
+        return DoubtPolicy.effect(rules.contract(), finding.kind()) == DoubtPolicy.Effect.QUESTION;
+    }
+
+    boolean isAmber(Finding finding) {
+        return DoubtPolicy.effect(rules.contract(), finding.kind()) == DoubtPolicy.Effect.AMBER;
     }
 
     /** The doubt gets its text and answers later, when all steps of the change are done. */

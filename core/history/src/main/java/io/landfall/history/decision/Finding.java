@@ -2,7 +2,7 @@ package io.landfall.history.decision;
 
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.message.Message;
 import io.landfall.rows.series.RelationRules;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param other the version that it is about; the doubted one itself if its rows have another sender's mark
  * @param rows how many rows it concerns
- * @param weight what follows for a version that arrives; one that counts already is amber at most
+ * @param kind decides what follows for a version that arrives; one that counts already is amber at most
  * @param recommended {@code KEEP} stands for {@code STORE}, with the offer to keep corrections
  * @param recommendsNone whether that answer is only the likeliest, and not safe to take without a person
  * @param revises whether it is about rows with the same identity and other values
@@ -21,24 +21,17 @@ record Finding(
         Doubt.Topic topic,
         Version other,
         long rows,
-        DoubtPolicy.Effect weight,
+        DoubtKind kind,
         Doubt.Answer recommended,
         Message text,
         boolean recommendsNone,
         boolean revises) {
 
-    Finding(
-            Doubt.Topic topic,
-            Version other,
-            long rows,
-            DoubtPolicy.Effect weight,
-            Doubt.Answer recommended,
-            Message text) {
-        this(topic, other, rows, weight, recommended, text, false, false);
+    Finding(Doubt.Topic topic, Version other, long rows, DoubtKind kind, Doubt.Answer recommended, Message text) {
+        this(topic, other, rows, kind, recommended, text, false, false);
     }
 
-    static Finding of(
-            Doubt.Topic topic, Version other, long rows, DoubtPolicy.Effect weight, Doubt.Answer recommended) {
+    static Finding of(Doubt.Topic topic, Version other, long rows, DoubtKind kind, Doubt.Answer recommended) {
         Message text = switch (topic) {
             case FOREIGN ->
                 Message.of("doubt.foreign").with("file", other.name()).with("rows", rows);
@@ -55,7 +48,7 @@ record Finding(
             case CORRECTED, CARRYING -> Message.of("cell.doubt.unknown").with("file", other.name());
             case LATE -> Message.of("doubt.late").with("file", named(other)).with("rows", rows);
         };
-        return new Finding(topic, other, rows, weight, recommended, text);
+        return new Finding(topic, other, rows, kind, recommended, text);
     }
 
     /** About one of the exports before a {@link MovedStart}. The text names only the last of them. */
@@ -64,20 +57,15 @@ record Finding(
                 Doubt.Topic.OVERLAP,
                 old,
                 old.stored().rows(),
-                DoubtPolicy.Effect.QUESTION,
+                DoubtKind.LOSS,
                 Doubt.Answer.REPLACE,
                 Message.of("doubt.moved-start").with("file", named(last)));
     }
 
     /** The doubted version seems to be the other one with another date or sender. */
-    static Finding ofSuccessor(RelationRules rules, Version other, Message text) {
+    static Finding ofSuccessor(Version other, Message text) {
         return new Finding(
-                Doubt.Topic.NAME_REUSED,
-                other,
-                other.stored().rows(),
-                rules.policy().ofConflict(),
-                Doubt.Answer.REPLACE,
-                text);
+                Doubt.Topic.NAME_REUSED, other, other.stored().rows(), DoubtKind.CONFLICT, Doubt.Answer.REPLACE, text);
     }
 
     /** Whether it is {@link #ofSuccessor}. */
@@ -86,26 +74,26 @@ record Finding(
     }
 
     static Finding uncompared(Version damaged) {
-        return of(Doubt.Topic.UNCOMPARED, damaged, 0, DoubtPolicy.Effect.AMBER, Doubt.Answer.STORE);
+        return of(Doubt.Topic.UNCOMPARED, damaged, 0, DoubtKind.REMARK, Doubt.Answer.STORE);
     }
 
     /** A lasting answer about repeated rows does not hold for it. */
-    static Finding hiddenEdit(Version other, long rows, DoubtPolicy.Effect weight) {
+    static Finding hiddenEdit(Version other, long rows) {
         Message text =
                 Message.of("doubt.edits-updated").with("file", named(other)).with("rows", rows);
-        return new Finding(Doubt.Topic.OVERLAP, other, rows, weight, Doubt.Answer.UPDATE, text);
+        return new Finding(Doubt.Topic.OVERLAP, other, rows, DoubtKind.CONFLICT, Doubt.Answer.UPDATE, text);
     }
 
     /** The names show a correction, but the rows don't show which of several it is about. */
-    static Finding unpaired(Version other, DoubtPolicy.Effect weight) {
+    static Finding unpaired(Version other) {
         Message text = Message.of("doubt.overlap").with("file", named(other));
-        return new Finding(Doubt.Topic.REPEATS, other, 0, weight, Doubt.Answer.UPDATE, text, true, true);
+        return new Finding(Doubt.Topic.REPEATS, other, 0, DoubtKind.CONFLICT, Doubt.Answer.UPDATE, text, true, true);
     }
 
     Finding contradictingKey() {
         Message reason =
                 Message.of("doubt.other-texts").with("file", named(other)).with("rows", rows);
-        return new Finding(topic, other, rows, weight, Doubt.Answer.ADD, reason);
+        return new Finding(topic, other, rows, kind, Doubt.Answer.ADD, reason);
     }
 
     /** Adds which of the two files is the corrected one, if their names show it. */
@@ -117,23 +105,23 @@ record Finding(
         Message both = isCopy
                 ? Message.of("doubt.corrects").with("reason", text)
                 : Message.of("doubt.corrected").with("reason", text);
-        return new Finding(topic, other, rows, weight, recommended, both, recommendsNone, revises);
+        return new Finding(topic, other, rows, kind, recommended, both, recommendsNone, revises);
     }
 
     /** With it, the whole question has no recommendation. */
     Finding withoutRecommendation() {
-        return new Finding(topic, other, rows, weight, recommended, text, true, revises);
+        return new Finding(topic, other, rows, kind, recommended, text, true, revises);
     }
 
     /** The two versions share their rows by chance. */
     Finding byChance() {
-        return new Finding(topic, other, rows, weight, Doubt.Answer.ADD, text, false, revises);
+        return new Finding(topic, other, rows, kind, Doubt.Answer.ADD, text, false, revises);
     }
 
     /** Also names a finding that speaks against its answer, and that no answer is about. */
     Finding despite(Finding against) {
         Message both = Message.all(List.of(against.text, text));
-        return new Finding(topic, other, rows, weight, recommended, both, true, revises);
+        return new Finding(topic, other, rows, kind, recommended, both, true, revises);
     }
 
     /** About pairs of which only so many are equal. */
@@ -141,7 +129,7 @@ record Finding(
         Message reason = 2 * equal < rows
                 ? Message.of("doubt.revises").with("file", named(other)).with("rows", rows - equal)
                 : Message.of("doubt.repeats").with("file", named(other)).with("rows", equal);
-        return new Finding(topic, other, rows, weight, recommended, reason, recommendsNone, true);
+        return new Finding(topic, other, rows, kind, recommended, reason, recommendsNone, true);
     }
 
     /** Whether its answer drops most rows of the other version. */

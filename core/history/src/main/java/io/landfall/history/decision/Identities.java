@@ -2,7 +2,6 @@ package io.landfall.history.decision;
 
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.rows.series.By;
 import io.landfall.rows.series.RelationRules;
@@ -51,7 +50,7 @@ final class Identities {
     List<Shared> revised(Pending pending, Version version, Function<String, Optional<Version>> others)
             throws IOException {
         boolean isCompared = rules.hasSeries()
-                || (rules.policy().ofConflict() != DoubtPolicy.Effect.NOTHING
+                || (rules.contract().looksForConflicts()
                         && version.facts().span().isPresent());
         if (!isCompared || !rules.key().isEmpty() || rules.hasReadings()) {
             return List.of();

@@ -5,7 +5,7 @@ import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -186,8 +186,7 @@ public final class LostCorrections {
     private Optional<Finding> find(Version version, Version old, RowSet counting, RowSet ending) throws IOException {
         Optional<List<CorrectedRow>> all = rows.corrected(old, version);
         if (all.isEmpty()) {
-            return Optional.of(
-                            Finding.of(Doubt.Topic.CORRECTED, old, 0, DoubtPolicy.Effect.QUESTION, Doubt.Answer.STORE))
+            return Optional.of(Finding.of(Doubt.Topic.CORRECTED, old, 0, DoubtKind.LOSS, Doubt.Answer.STORE))
                     .filter(any -> !ending.isEmpty() && rules.hasSeries());
         }
         boolean isSource = rules.shareRecords(version, old)
@@ -210,7 +209,7 @@ public final class LostCorrections {
                 Doubt.Topic.CORRECTED,
                 old,
                 lost.size(),
-                DoubtPolicy.Effect.QUESTION,
+                DoubtKind.LOSS,
                 canBeKept ? Doubt.Answer.KEEP : Doubt.Answer.STORE,
                 text(old, lines, lost.stream().allMatch(isCarried))));
     }

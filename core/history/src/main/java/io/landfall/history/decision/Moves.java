@@ -59,7 +59,6 @@ final class Moves {
     private Finding moved(Version version, Version old) {
         boolean isCorrected = !old.stored().corrections().isEmpty();
         Finding moved = Finding.ofSuccessor(
-                rules,
                 old,
                 isCorrected
                         ? Message.of("doubt.moved-uncorrected").with("file", old.name())
@@ -122,7 +121,7 @@ final class Moves {
             } else if (pending.counts(former)
                     && !former.stored().sha256().equals(version.stored().sha256())) {
                 Message text = Message.of("doubt.moved-edited").with("file", former.name());
-                return Optional.of(Finding.ofSuccessor(rules, former, text).withoutRecommendation());
+                return Optional.of(Finding.ofSuccessor(former, text).withoutRecommendation());
             }
         }
         return Optional.empty();

@@ -4,7 +4,7 @@ import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy.Effect;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.VersionRows.Shared;
@@ -45,7 +45,7 @@ final class Overlaps {
                     && Links.between(version, other).isEmpty()) {
                 answerToConflict(pending, version, other, bothCount)
                         .map(answer ->
-                                Finding.of(Topic.OVERLAP, other, other.stored().rows(), Effect.QUESTION, answer))
+                                Finding.of(Topic.OVERLAP, other, other.stored().rows(), DoubtKind.LOSS, answer))
                         .map(finding -> finding.recommended() == Answer.UPDATE && isNextExport(version, other)
                                 ? finding.withoutRecommendation()
                                 : finding)
@@ -98,7 +98,7 @@ final class Overlaps {
                 long kept = succession.kept(loser, winner);
                 if (2 * kept > winner.stored().rows()) {
                     found.add(Finding.of(
-                                    Topic.OVERLAP, other, kept, Effect.QUESTION, wins ? Answer.REFUSE : Answer.REPLACE)
+                                    Topic.OVERLAP, other, kept, DoubtKind.LOSS, wins ? Answer.REFUSE : Answer.REPLACE)
                             .withRevision(rules, version));
                 }
             }
@@ -237,14 +237,14 @@ final class Overlaps {
             Version other = pending.get(shared.other());
             long keys = shared.mine().size();
             if (differing > 0 && !Links.accepts(version, other, differing)) {
-                found.add(Finding.of(Topic.LATE, other, differing, Effect.AMBER, Answer.STORE));
+                found.add(Finding.of(Topic.LATE, other, differing, DoubtKind.REMARK, Answer.STORE));
             } else if (differing == 0
                     && RelationRules.areOfTwoSenders(version, other)
                     && !Links.accepts(version, other, keys)
                     && !Links.accepts(other, version, keys)) {
                 Message text =
                         Message.of("doubt.foreign").with("file", other.name()).with("rows", keys);
-                found.add(new Finding(Topic.LATE, other, keys, Effect.AMBER, Answer.STORE, text));
+                found.add(new Finding(Topic.LATE, other, keys, DoubtKind.REMARK, Answer.STORE, text));
             }
         }
         return found;
@@ -288,7 +288,7 @@ final class Overlaps {
                     Topic.FOREIGN,
                     version,
                     marked,
-                    Effect.QUESTION,
+                    DoubtKind.LOSS,
                     Answer.REFUSE,
                     Message.of("doubt.marks").with("rows", marked)));
         }
@@ -308,7 +308,7 @@ final class Overlaps {
                         Topic.FOREIGN,
                         pending.get(shared.other()),
                         shared.mine().size(),
-                        Effect.QUESTION,
+                        DoubtKind.LOSS,
                         Answer.REFUSE));
             }
         }

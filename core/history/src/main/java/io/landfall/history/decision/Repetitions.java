@@ -6,6 +6,7 @@ import io.landfall.contract.internal.history.Doubt.Answer;
 import io.landfall.contract.internal.history.Doubt.Topic;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.history.decision.VersionRows.Shared;
 import io.landfall.rows.series.By;
@@ -197,7 +198,7 @@ final class Repetitions {
             long equal = shared.equal().size();
             if (pairs == 0) {
                 if (pending.counts(version) && pending.counts(other)) {
-                    all.add(Finding.unpaired(other, rules.policy().ofConflict()));
+                    all.add(Finding.unpaired(other));
                 }
                 continue;
             }
@@ -246,7 +247,7 @@ final class Repetitions {
                 hiddenEdit(pending, version, other).ifPresent(found::add);
             }
             if (unpaired.areOpen(pending, version, other)) {
-                found.add(Finding.of(Topic.OVERLAP, other, 0, rules.policy().ofConflict(), Answer.UPDATE));
+                found.add(Finding.of(Topic.OVERLAP, other, 0, DoubtKind.CONFLICT, Answer.UPDATE));
             }
         }
         return found;
@@ -268,7 +269,7 @@ final class Repetitions {
                 .size();
         boolean isSafe = edited == differing.size()
                 && !rules.isCorrectedCopy(other, edit, shared.mine().size());
-        return Optional.of(Finding.hiddenEdit(other, edited, rules.policy().ofConflict()))
+        return Optional.of(Finding.hiddenEdit(other, edited))
                 .filter(any -> edited > 0)
                 .map(finding -> isSafe ? finding : finding.withoutRecommendation());
     }
@@ -332,9 +333,7 @@ final class Repetitions {
                         Topic.REPEATS,
                         other,
                         count,
-                        wasNoticed
-                                ? rules.policy().ofResemblance()
-                                : rules.policy().ofConflict(),
+                        wasNoticed ? DoubtKind.RESEMBLANCE : DoubtKind.CONFLICT,
                         advice.recommend(pending, version, other, shared)))
                 : Optional.empty();
     }

@@ -4,6 +4,7 @@ import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.rows.series.RelationRules;
@@ -150,8 +151,7 @@ final class Sightings {
             Doubts.markAmber(
                     pending,
                     newer.get().id(),
-                    List.of(Finding.of(
-                            Doubt.Topic.NAME_REUSED, version, 0, rules.policy().ofConflict(), Doubt.Answer.ADD)));
+                    List.of(Finding.of(Doubt.Topic.NAME_REUSED, version, 0, DoubtKind.CONFLICT, Doubt.Answer.ADD)));
             return;
         }
         recordPath(pending, stored.file(), stored.unit(), version.id());

@@ -8,6 +8,7 @@ import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.message.Message;
 import io.landfall.history.decision.VersionRows.Selection;
@@ -86,7 +87,7 @@ final class Succession {
                             Topic.NAME_REUSED,
                             before,
                             had,
-                            rules.policy().ofConflict(),
+                            DoubtKind.CONFLICT,
                             kept > 0 ? Answer.UPDATE : Answer.ADD)));
         }
         if (now.flatMap(span -> earlier.filter(old -> hasMovedOn(span, old))).isPresent()) {
@@ -102,8 +103,7 @@ final class Succession {
                         before,
                         true,
                         kept,
-                        Optional.of(Finding.of(
-                                Topic.MOVED_ON, before, behind, rules.policy().ofConflict(), Answer.UPDATE)));
+                        Optional.of(Finding.of(Topic.MOVED_ON, before, behind, DoubtKind.CONFLICT, Answer.UPDATE)));
             }
         }
         return new Relation(
@@ -111,12 +111,8 @@ final class Succession {
                 true,
                 kept,
                 isClearlyFewer(kept, had)
-                        ? Optional.of(Finding.of(
-                                Topic.FEWER_ROWS,
-                                before,
-                                had - kept,
-                                rules.policy().ofConflict(),
-                                Answer.REPLACE))
+                        ? Optional.of(
+                                Finding.of(Topic.FEWER_ROWS, before, had - kept, DoubtKind.CONFLICT, Answer.REPLACE))
                         : Optional.empty());
     }
 
@@ -211,9 +207,8 @@ final class Succession {
             return List.of(
                     haveSameTotals(version, wrong)
                             ? Finding.ofSuccessor(
-                                    rules, wrong, Message.of("doubt.redated").with("file", Finding.named(wrong)))
+                                    wrong, Message.of("doubt.redated").with("file", Finding.named(wrong)))
                             : Finding.ofSuccessor(
-                                            rules,
                                             wrong,
                                             Message.of("doubt.name-reused").with("file", Finding.named(wrong)))
                                     .withoutRecommendation());

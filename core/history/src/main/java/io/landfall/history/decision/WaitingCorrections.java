@@ -4,7 +4,7 @@ import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import java.util.Comparator;
@@ -74,7 +74,7 @@ public final class WaitingCorrections {
                         Doubt.Topic.CORRECTED,
                         other,
                         0,
-                        DoubtPolicy.Effect.QUESTION,
+                        DoubtKind.LOSS,
                         Doubt.Answer.REFUSE,
                         Message.of("cell.doubt.displaces").with("file", other.name())))
                 .toList();

@@ -8,7 +8,6 @@ import io.landfall.contract.internal.comparison.OlderContracts;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.hdfs.PinnedContracts;
@@ -38,7 +37,7 @@ public final class OutdatedVersions {
 
     /** The counting versions that a contract outdates, and that are read again without a command. */
     public List<Version> under(DatasetContract contract, FileLookup files) throws IOException {
-        if (DoubtPolicy.of(contract).rereadsStoredFiles()) {
+        if (contract.rereadsStoredFiles()) {
             return all(contract, files);
         }
         Set<String> accepted = files.read(

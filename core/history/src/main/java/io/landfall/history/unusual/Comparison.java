@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules.UnusualFile;
 import io.landfall.contract.dataset.SummedHeaders;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.series.SeriesRules;
@@ -42,8 +43,7 @@ public final class Comparison {
         this.contract = contract;
         this.baseline = baseline;
         this.time = PeriodCheck.timeColumn(contract);
-        this.followsColumns =
-                DoubtPolicy.of(contract).grows() && Recording.of(contract).isEmpty();
+        this.followsColumns = contract.grows() && Recording.of(contract).isEmpty();
     }
 
     /**
@@ -68,9 +68,8 @@ public final class Comparison {
     public static boolean holds(DatasetContract contract, List<Message> notes) {
         return contract.fileRules().unusual() == UnusualFile.HOLD
                 ? notes.stream().anyMatch(Unusual::isReason)
-                : DoubtPolicy.of(contract).asksAboutOtherFiles()
-                        && notes.stream().anyMatch(GrossReasons::isGross)
-                        && Recording.of(contract).isEmpty();
+                : notes.stream().anyMatch(GrossReasons::isGross)
+                        && DoubtPolicy.effect(contract, DoubtKind.GROSS_DIFFERENCE) == DoubtPolicy.Effect.QUESTION;
     }
 
     /**
@@ -116,7 +115,7 @@ public final class Comparison {
         if (!findings.isEmpty()) {
             LastingChange change = new LastingChange(file, baseline);
             findings = news(findings, change, remarks);
-            if (!findings.isEmpty() && DoubtPolicy.of(contract).asksAboutOtherFiles()) {
+            if (!findings.isEmpty() && contract.series().isPresent()) {
                 question = change.questionAbout(findings.subList(0, Math.min(MAX_REMARKS, findings.size())));
             }
         }
@@ -164,7 +163,7 @@ public final class Comparison {
         RowCountCheck.finding(file, peers, time).ifPresent(findings::add);
         time.filter(column -> file.of(column).hasDays())
                 .flatMap(column -> new PeriodCheck(file, column, contract.columns())
-                        .finding(peers, baseline, DoubtPolicy.of(contract).asksAboutOtherFiles()))
+                        .finding(peers, baseline, contract.series().isPresent()))
                 .ifPresent(findings::add);
         findings.removeIf(finding -> OF_LENGTH.contains(finding.reason().code()) && isShortForAll(file, peers));
         // Which columns are filled is a sender's habit, and files of one day may be about different measures.

@@ -5,7 +5,6 @@ import static io.landfall.contract.reading.Check.Kind.OWN_TOTAL;
 import io.landfall.audit.Finding;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -90,10 +89,8 @@ public record FileChecks(List<Check> checks, List<Message> reasons, Optional<Sta
 
     /** Where each line is a row, the audit of the rows is the whole audit. */
     private static boolean isAudited(TableLayout layout, DatasetContract contract) {
-        long declaredBody = 2L
-                + (DoubtPolicy.of(contract).findsLayout()
-                        ? 0
-                        : contract.csv().header().skipLines());
+        long declaredBody =
+                2L + (contract.findsLayout() ? 0 : contract.csv().header().skipLines());
         return layout.statement().isPresent()
                 || (!layout.format().hasSheets()
                         && layout.tables().stream()

@@ -1,7 +1,6 @@
 package io.landfall.reading.date;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.Locale;
@@ -31,7 +30,7 @@ public record NamedPeriod(LocalDate first, LocalDate last) {
 
     /** Whether a day lies in the period of a path; never if it has none, or if the contract takes no such evidence. */
     public static Predicate<LocalDate> containing(DatasetContract contract, String path) {
-        return day -> DoubtPolicy.of(contract).grows()
+        return day -> contract.grows()
                 && of(path).filter(period -> !day.isBefore(period.first) && !day.isAfter(period.last))
                         .isPresent();
     }

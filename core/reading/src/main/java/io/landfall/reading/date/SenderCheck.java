@@ -1,8 +1,7 @@
 package io.landfall.reading.date;
 
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.policy.DoubtPolicy;
-import io.landfall.contract.internal.policy.DoubtPolicy.Effect;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
@@ -51,11 +50,10 @@ public final class SenderCheck {
      */
     public Inspection checked(Arrival arrival, Inspection found, Map<String, String> answers)
             throws UnreadableFileException {
-        Effect effect = DoubtPolicy.of(contract).ofConflict();
-        if (arrival.sender().isEmpty() || answers.containsKey(Senders.QUESTION) || effect == Effect.NOTHING) {
+        if (arrival.sender().isEmpty() || answers.containsKey(Senders.QUESTION) || !contract.looksForConflicts()) {
             return found;
         }
-        Decisions decisions = new Decisions(answers, Decisions.Asker.WAIT);
+        Decisions decisions = new Decisions(answers, Decisions.Asker.WAIT).under(contract);
         DatedFile file = arrival.file(contract, found, Optional.empty());
         LocalDateTime modified = LocalDateTime.ofInstant(arrival.modified(), ZoneOffset.UTC);
         for (DateSource place : List.of(DateSource.FILE, DateSource.TITLE)) {
@@ -74,9 +72,7 @@ public final class SenderCheck {
                         .with("sender", Decisions.shown(own))
                         .with("other", Decisions.shown(other))
                         .with("place", file.text(place).place());
-                if (effect == Effect.QUESTION) {
-                    decisions.decide(TitleQuestions.otherSender(file.path, fault, own, other));
-                }
+                decisions.ask(DoubtKind.CONFLICT, TitleQuestions.otherSender(file.path, fault, own, other));
                 decisions.check(new Check(Check.Kind.DATE_AND_SENDER, State.FAILS, fault));
             }
         }

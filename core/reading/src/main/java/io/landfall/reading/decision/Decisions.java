@@ -3,7 +3,9 @@ package io.landfall.reading.decision;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.policy.DoubtPolicy;
+import io.landfall.contract.internal.policy.DoubtPolicy.Effect;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Check;
@@ -29,7 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Decides what a file leaves open, and collects what people should know about the file. */
+/** Decides what a file leaves open, by answers and the {@link DoubtPolicy}, and collects what people should know about the file. */
 public final class Decisions {
     /** The answer that doubtful lines or sheets are read. */
     public static final String KEEP = "keep";
@@ -56,7 +58,8 @@ public final class Decisions {
     private List<Mark> marks = List.of();
     private String sheet = "";
     private final List<Source> sources = new ArrayList<>();
-    private DoubtPolicy policy = DoubtPolicy.OF_DRAFTS;
+    private Optional<DatasetContract> contract = Optional.empty();
+    private boolean keepsDeclared;
 
     /** Where the outcome of a question comes from. The later ones say less about the lines at hand. */
     public enum Source {
@@ -144,23 +147,29 @@ public final class Decisions {
         return answer;
     }
 
-    /** What a doubt about this file does. Without a contract, each is a question. */
-    public DoubtPolicy policy() {
-        return policy;
-    }
-
     /** These decisions, with the policy and the marks of a contract. */
-    public Decisions under(DatasetContract contract) {
-        policy = policy.neverWaits() ? DoubtPolicy.of(contract).forDeclaredFile() : DoubtPolicy.of(contract);
-        return marked(contract.reading().marks());
+    public Decisions under(DatasetContract given) {
+        contract = Optional.of(given);
+        keepsDeclared &= !given.findsLayout();
+        return marked(given.reading().marks());
     }
 
-    /** Records that the declaration of the contract can read this file; see {@link DoubtPolicy#forDeclaredFile()}. */
+    /** Records that the declaration of the contract can read this file. */
     public void readAsDeclared() {
-        policy = policy.forDeclaredFile();
+        keepsDeclared = contract.filter(its -> !its.findsLayout()).isPresent();
     }
 
-    /** Like {@link #decide(Question, String)}, with the first choice for a file that never waits. */
+    /** Whether the file is one that release 1.0 sealed: it keeps its declared reading, and each doubt is amber at most. */
+    public boolean keepsDeclared() {
+        return keepsDeclared;
+    }
+
+    /** {@link DatasetContract#readsStructure()}; true for a file without a contract. */
+    public boolean readsStructure() {
+        return contract.map(DatasetContract::readsStructure).orElse(true);
+    }
+
+    /** Like {@link #decide(Question, String)}, with the first choice for a file that keeps its declared reading. */
     public String decide(Question question) throws UnreadableFileException {
         return decide(question, question.likeliest().value());
     }
@@ -168,16 +177,16 @@ public final class Decisions {
     /**
      * The value of one of the choices.
      *
-     * @param unasked the value for a file that never waits
+     * @param unasked the value for a file that keeps its declared reading
      * @throws UnreadableFileException with the question, or if the answer refuses the file
      */
     public String decide(Question question, String unasked) throws UnreadableFileException {
-        return decide(question, unasked, !policy.neverWaits());
+        return decide(DoubtKind.READING, question, unasked);
     }
 
-    /** The same for a doubt about content: unless {@link DoubtPolicy#asksAboutContent()}, the file is amber with the assumed value. */
+    /** The same for {@link DoubtKind#CONTENT}: unless it is asked, the file is amber with the assumed value. */
     public String decideContent(Question question, String assumed) throws UnreadableFileException {
-        return decide(question, assumed, policy.asksAboutContent() && !policy.neverWaits());
+        return decide(DoubtKind.CONTENT, question, assumed);
     }
 
     /** Whether a doubt about content has another answer than {@link #KEEP}, which is what older contracts assume. */
@@ -185,13 +194,31 @@ public final class Decisions {
         return !decideContent(question, KEEP).equals(KEEP);
     }
 
-    private String decide(Question question, String assumed, boolean asks) throws UnreadableFileException {
+    /** The answer, if a doubt of this kind is a question. Otherwise nothing is noted, and the caller's own check reports the doubt. */
+    public Optional<String> ask(DoubtKind kind, Question question) throws UnreadableFileException {
+        return waitsFor(kind) ? Optional.of(decide(question)) : Optional.empty();
+    }
+
+    /** Whether a doubt of this kind has any effect. If not, the reading takes the usual meaning. */
+    public boolean raises(DoubtKind kind) {
+        return effect(kind) != Effect.NOTHING;
+    }
+
+    private boolean waitsFor(DoubtKind kind) {
+        return effect(kind) == Effect.QUESTION && !keepsDeclared;
+    }
+
+    private Effect effect(DoubtKind kind) {
+        return contract.map(its -> DoubtPolicy.effect(its, kind)).orElse(DoubtPolicy.withoutContract(kind));
+    }
+
+    private String decide(DoubtKind kind, Question question, String assumed) throws UnreadableFileException {
         Optional<String> given = given(question);
         if (given.isPresent()) {
             return given.get();
         }
         sources.add(Source.ASSUMPTION);
-        if (asks) {
+        if (waitsFor(kind)) {
             return asker.ask(question);
         }
         note(Message.of("reading.assumed")
@@ -238,7 +265,8 @@ public final class Decisions {
     /** The decisions for another search of the same file, with nothing decided yet. */
     public Decisions again() {
         Decisions copy = new Decisions(answers, asker, surroundings);
-        copy.policy = policy;
+        copy.contract = contract;
+        copy.keepsDeclared = keepsDeclared;
         copy.watcher = watcher;
         return copy.marked(marks);
     }
@@ -246,7 +274,8 @@ public final class Decisions {
     /** A copy for a search that may be repeated. It has the same answers, and assumes the others. */
     public Decisions provisional() {
         Decisions copy = new Decisions(answers, Asker.ASSUME, surroundings);
-        copy.policy = policy;
+        copy.contract = contract;
+        copy.keepsDeclared = keepsDeclared;
         copy.kept.addAll(kept);
         return copy.marked(marks);
     }

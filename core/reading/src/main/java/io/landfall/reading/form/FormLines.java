@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.columns.Growth;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
@@ -135,7 +134,7 @@ public final class FormLines {
                             .toList(),
                     first(body).map(row -> name(row, naming)).toList(),
                     terms);
-        } else if (DoubtPolicy.of(contract).grows() && !lines.isEmpty()) {
+        } else if (contract.grows() && !lines.isEmpty()) {
             terms.decisions()
                     .need(new Growth(
                             Growth.Kind.FORM_LINES,

@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.columns.ColumnChoices.Header;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -58,7 +57,7 @@ final class ChangedColumns {
         this.missing = missing;
         this.unknown = unknown;
         this.stored = stored;
-        this.isRun = DoubtPolicy.of(contract).grows()
+        this.isRun = contract.grows()
                 && missing.stream().noneMatch(this::isMandatory)
                 && Recording.of(contract).isPresent()
                 && Recording.timeColumns(contract).stream()
@@ -91,8 +90,7 @@ final class ChangedColumns {
         return isGone(index)
                 ? new Field(column.source(), List.of())
                 : Field.of(column, stored)
-                        .summed(DoubtPolicy.of(contract).grows()
-                                && contract.overview().sums().contains(column.name()));
+                        .summed(contract.grows() && contract.overview().sums().contains(column.name()));
     }
 
     /** Stands for a column that is no part of the change, and only marks the places of the others. */

@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.ColumnChoices;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.total.ZoneNames;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -77,7 +76,7 @@ public final class ColumnMatch {
      */
     public static Frame withGroups(Frame frame, DatasetContract contract, ColumnNames names, Decisions decisions) {
         if (frame.header().size() < 2
-                || !DoubtPolicy.of(contract).grows()
+                || !contract.grows()
                 || contract.reading().unpivot().isPresent()
                 || PeriodAbove.of(frame).isPresent()
                 || decisions.isAnswered(idOfAll(frame))) {
@@ -122,8 +121,7 @@ public final class ColumnMatch {
         decisions.watcher().see(frame.names(), frame.below(), columnOfField);
         noteOtherSpellings();
         followRemarks();
-        if (units.isRun()
-                || (DoubtPolicy.of(contract).grows() && !decisions.isAnswered(idOfAll(frame)) && !hasSingleAnswers())) {
+        if (units.isRun() || (contract.grows() && !decisions.isAnswered(idOfAll(frame)) && !hasSingleAnswers())) {
             units.match(missing(), unknown(), columnOfField);
         }
         boolean isOtherTable = !missing().isEmpty() && !unknown().isEmpty() && !findRenames();
@@ -131,7 +129,7 @@ public final class ColumnMatch {
         List<Message> unknown = unknown().stream().map(this::fieldInWords).toList();
         ColumnPresence.check(hasSchema ? absent : List.of(), unknown, frame.names(), contract)
                 .forEach(decisions::note);
-        if (isOtherTable || !decisions.policy().neverWaits()) {
+        if (isOtherTable || !decisions.keepsDeclared()) {
             ColumnPresence.noteOnOptional(hasSchema || isOtherTable ? absent : List.of())
                     .ifPresent(decisions::note);
         }
@@ -151,7 +149,7 @@ public final class ColumnMatch {
         List<Integer> remarks = missing().stream()
                 .filter(index -> isUnnamedText(contract.columns().get(index)))
                 .toList();
-        if (DoubtPolicy.of(contract).grows()
+        if (contract.grows()
                 && remarks.size() == 1
                 && unknown().contains(last)
                 && frame.names().indexOf("") == last
@@ -169,7 +167,7 @@ public final class ColumnMatch {
 
     /** Asks which missing columns were renamed. Another table is refused, or gives false if the policy never lets the file wait. */
     private boolean findRenames() throws UnreadableFileException {
-        boolean grows = DoubtPolicy.of(contract).grows();
+        boolean grows = contract.grows();
         Optional<String> answer = grows ? decisions.take(idOfAll(frame)) : Optional.empty();
         boolean isEachAlone = answer.equals(Optional.of(ColumnChoices.EACH_ALONE));
         boolean isOneQuestion = grows && (isEachAlone || !hasSingleAnswers());
@@ -216,7 +214,7 @@ public final class ColumnMatch {
     }
 
     private boolean refuseAsOtherTable() throws UnreadableFileException {
-        if (!decisions.policy().neverWaits()) {
+        if (!decisions.keepsDeclared()) {
             throw otherTable(contract, frame.names());
         }
         return false;
@@ -304,8 +302,7 @@ public final class ColumnMatch {
                 .filter(field -> !frame.names().get(field).isEmpty()
                         && contract.reading().hasField(columnOf(field))
                         && !names.isDeclared(frame.names().get(field), columnOf(field))
-                        && !(columnOf(field).position() > 0
-                                && decisions.policy().neverWaits()))
+                        && !(columnOf(field).position() > 0 && decisions.keepsDeclared()))
                 .map(frame.names()::get)
                 .toList();
         if (!others.isEmpty()) {
@@ -358,8 +355,7 @@ public final class ColumnMatch {
         }
         Map<String, Message> candidates = new LinkedHashMap<>();
         fields.forEach(field -> candidates.put(choiceFor(field), fieldInWords(field)));
-        boolean mayBeAbsent = column.presence() != Column.Presence.MANDATORY
-                || decisions.policy().neverWaits();
+        boolean mayBeAbsent = column.presence() != Column.Presence.MANDATORY || decisions.keepsDeclared();
         Question question = HeaderQuestions.column(frame.scope(), column, candidates, mayBeAbsent)
                 .recommending(isLikely ? 0 : fields.size());
         int chosen = List.copyOf(candidates.keySet()).indexOf(decisions.decide(question, HeaderQuestions.ABSENT));

@@ -2,7 +2,6 @@ package io.landfall.reading.header;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.format.record.Row;
 import io.landfall.reading.row.Frame;
 import io.landfall.reading.row.HeaderKey;
@@ -72,9 +71,7 @@ public final class ColumnNames {
 
     /** The depths 1.5, 15 and -15 differ only in punctuation. */
     private String key(String name) {
-        return DoubtPolicy.of(contract).grows() && NUMBER.matcher(name).matches()
-                ? name.replace(',', '.')
-                : HeaderKey.of(name);
+        return contract.grows() && NUMBER.matcher(name).matches() ? name.replace(',', '.') : HeaderKey.of(name);
     }
 
     private static void add(Map<String, List<Integer>> names, String name, int column) {
@@ -251,7 +248,7 @@ public final class ColumnNames {
                 }
             }
         }
-        if (best.isPresent() && most < inFile.size() && DoubtPolicy.of(contract).grows()) {
+        if (best.isPresent() && most < inFile.size() && contract.grows()) {
             best = Optional.of(withUpperRows(best.get(), head, top, bottom));
         }
         return contract.reading().unpivot().isPresent() ? best.map(frame -> CrossTable.widened(frame, this)) : best;

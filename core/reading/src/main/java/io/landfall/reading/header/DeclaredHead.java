@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.mark.Mark;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Syntax;
@@ -53,12 +52,11 @@ public final class DeclaredHead {
         TextSource declared = new TextSource(bytes, charset, Syntax.of(csv), csv);
         TextHead head = head(MarkedText.transposed(
                 MarkedText.split(declared, decisions.marks()).orElse(declared), decisions.marks()));
-        TextSource text =
-                TextHead.repaired(head.text(), head.frame(), decisions.policy().neverWaits());
+        TextSource text = TextHead.repaired(head.text(), head.frame(), decisions.keepsDeclared());
         if (!text.equals(head.text())) {
             head = head(text);
         }
-        Frame frame = decisions.policy().neverWaits()
+        Frame frame = decisions.keepsDeclared()
                 ? head.frame()
                 : UnnamedField.settle(head.frame(), contract.columns(), isOpen(Question.Kind.UNNAMED_FIELD), decisions);
         if (isOpen(Question.Kind.HEADER) && csv.header().present()) {
@@ -143,7 +141,7 @@ public final class DeclaredHead {
         Optional<TextHead> best = Optional.empty();
         int most = 0;
         boolean hasPositions = contract.columns().stream().anyMatch(column -> column.position() > 0);
-        if (!rows.isEmpty() && decisions.policy().neverWaits()) {
+        if (!rows.isEmpty() && decisions.keepsDeclared()) {
             best = Optional.of(new TextHead(declared, Frame.of(rows, 0, 1), line, true));
             most = names.count(best.get().frame().names());
             if (2 * most > names.inFile().size() || hasPositions) {
@@ -165,9 +163,8 @@ public final class DeclaredHead {
                 most = count - (isQuoted ? 1 : 0);
             }
             // Most files of a long series lack some column, and the search with other delimiters is slow.
-            boolean isAllKnown = most > 2
-                    && most == best.orElseThrow().frame().names().size()
-                    && DoubtPolicy.of(contract).grows();
+            boolean isAllKnown =
+                    most > 2 && most == best.orElseThrow().frame().names().size() && contract.grows();
             if (isAllKnown || most == names.inFile().size()) {
                 break;
             }
@@ -216,7 +213,7 @@ public final class DeclaredHead {
         if (!rows.isEmpty()
                 && rows.get(0).size() >= width
                 && !isOpen(Question.Kind.HEADER)
-                && (line == 1 || decisions.policy().neverWaits())) {
+                && (line == 1 || decisions.keepsDeclared())) {
             Frame frame = Frame.of(rows, 0, 0);
             if (beginsWithData(frame, contract)) {
                 return new TextHead(declared, frame, line, true);
@@ -243,9 +240,7 @@ public final class DeclaredHead {
         RowShape.Fit fit = frame.shape()
                 .declared(new ColumnNames(local).matchWithPositions(frame.names(), true), local.columns())
                 .fit(frame.below().get(0));
-        return fit.good() > 0
-                || fit.bad() == 0
-                || (fit.bad() == 1 && decisions.policy().neverWaits());
+        return fit.good() > 0 || fit.bad() == 0 || (fit.bad() == 1 && decisions.keepsDeclared());
     }
 
     private Frame guessed(List<Row> rows) throws IOException {

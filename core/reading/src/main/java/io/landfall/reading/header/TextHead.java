@@ -122,7 +122,7 @@ public record TextHead(TextSource text, Frame frame, long firstLine, boolean asD
         if (candidates.size() == 1) {
             return candidates.get(0);
         }
-        if (decisions.policy().neverWaits()) {
+        if (decisions.keepsDeclared()) {
             return marked(bytes, declared); // rows with invalid bytes are rejected
         }
         byte[] example = example(bytes, candidates);

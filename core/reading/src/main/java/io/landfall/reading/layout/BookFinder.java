@@ -147,7 +147,7 @@ public final class BookFinder {
         int[] known = new ColumnNames(whole.local(contract))
                 .matchWithPositions(whole.frame().names(), false);
         CrossTable.match(contract, whole.frame(), known);
-        List<SheetHead> blocks = decisions.policy().asksAboutContent() ? SideBlocks.of(whole) : List.of();
+        List<SheetHead> blocks = decisions.readsStructure() ? SideBlocks.of(whole) : List.of();
         if (blocks.isEmpty()
                 || IntStream.of(known).skip(blocks.get(0).columns().size()).anyMatch(column -> column >= 0)) {
             return List.of(table(entry, SideTables.settle(whole, field -> known[field] >= 0, decisions)));
@@ -211,7 +211,7 @@ public final class BookFinder {
         }
         boolean hasHeader = contract.csv().header().present();
         int declared = Frame.before(rows, contract.csv().header().skipLines() + 1L);
-        if (decisions.policy().neverWaits() && declared < rows.size()) {
+        if (decisions.keepsDeclared() && declared < rows.size()) {
             Frame frame = Frame.of(rows, declared, declared + (hasHeader ? 1 : 0));
             if (2 * names.count(frame.names()) > names.inFile().size()
                     || contract.columns().stream().anyMatch(column -> column.position() > 0)) {

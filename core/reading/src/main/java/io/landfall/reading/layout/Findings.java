@@ -7,7 +7,6 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules.UnusualFile;
 import io.landfall.contract.internal.columns.CodeQuestion;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.ledger.Unusual;
 import io.landfall.contract.message.Message;
@@ -156,7 +155,7 @@ public record Findings(
                     || Recording.timeColumns(contract).contains(column.name())) {
                 continue;
             }
-            if (DoubtPolicy.of(contract).grows()) {
+            if (contract.grows()) {
                 decisions.decide(CodeQuestion.about(column, padded));
             } else if (each.getValue().shortest() < padded.length()
                     && contract.fileRules().unusual() != UnusualFile.IGNORE

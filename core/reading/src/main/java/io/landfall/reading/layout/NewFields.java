@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules.UnexpectedColumns;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.columns.OpenTypes;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.format.record.Row;
@@ -27,7 +26,7 @@ final class NewFields {
 
     /** Takes the numbers of the unknown fields. Those without a header of their own stay unknown. */
     NewFields(DatasetContract contract, List<String> names, List<Integer> unknown) {
-        boolean grows = DoubtPolicy.of(contract).grows()
+        boolean grows = contract.grows()
                 && contract.fileRules().unexpected() == UnexpectedColumns.WARN
                 && contract.reading().unpivot().isEmpty()
                 && !unknown.isEmpty()

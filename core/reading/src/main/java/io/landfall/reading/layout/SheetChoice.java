@@ -3,7 +3,6 @@ package io.landfall.reading.layout;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.template.TemplateLayout;
@@ -73,7 +72,7 @@ final class SheetChoice {
         List<Sheet> chosen;
         if (!marked.isEmpty()) {
             chosen = marked.allowed(
-                    contract.place().isPresent() || DoubtPolicy.of(contract).prefersDeclared()
+                    contract.place().isPresent() || contract.prefersDeclared()
                             ? declared(book)
                             : matching(marked.allowed(visible(book)), others));
             chosen.forEach(others::remove);
@@ -83,9 +82,7 @@ final class SheetChoice {
             chosen = List.of(book.sheet(contract.place().get()));
             others.remove(chosen.get(0));
             note(sheets -> Message.of("sheet.not-declared").with("sheets", sheets), others, sheet -> true);
-        } else if (contract.format() == FileFormat.XLSX
-                && DoubtPolicy.of(contract).prefersDeclared()
-                && hasTable(first, book)) {
+        } else if (contract.format() == FileFormat.XLSX && contract.prefersDeclared() && hasTable(first, book)) {
             chosen = List.of(first);
             others.remove(first);
             Set<Sheet> alike = alike(match(first), others);
@@ -170,7 +167,7 @@ final class SheetChoice {
     private boolean isExtract(Match match, Match best) {
         List<String> header = match.header();
         int[] columns = names.match(header);
-        return DoubtPolicy.of(contract).grows()
+        return contract.grows()
                 && match.count() > 0
                 && Set.copyOf(best.header()).size() == best.header().size()
                 && EXTRACT_FACTOR * match.sheet().lines(1).count()

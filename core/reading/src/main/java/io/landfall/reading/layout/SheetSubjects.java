@@ -3,6 +3,7 @@ package io.landfall.reading.layout;
 import static io.landfall.format.value.TitleWords.letters;
 
 import io.landfall.contract.internal.columns.ColumnChoices;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.reading.Question;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
@@ -102,12 +103,11 @@ final class SheetSubjects {
                 open.add(doubt.getKey());
             }
         }
-        if (open.size() >= MANY
-                && decisions.policy().asksAboutContent()
-                && !decisions.policy().neverWaits()) {
-            String answer = decisions.decide(TableQuestions.otherTitles(
+        if (open.size() >= MANY) {
+            Question aboutAll = TableQuestions.otherTitles(
                     open.stream().map(Sheet::name).toList(),
-                    subjects.get(0).sheet().name()));
+                    subjects.get(0).sheet().name());
+            String answer = decisions.ask(DoubtKind.CONTENT, aboutAll).orElse(ColumnChoices.EACH_ALONE);
             if (!answer.equals(ColumnChoices.EACH_ALONE)) {
                 open.forEach(doubts::remove);
                 unwanted.addAll(answer.equals(Decisions.KEEP) ? List.of() : open);

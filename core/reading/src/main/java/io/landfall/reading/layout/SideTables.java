@@ -70,8 +70,7 @@ final class SideTables {
                     || (kinds.get(field) == CellKind.NUMBER
                             && !names.get(field).equals(names.get(named.get(0)))
                             && hasCellsBeside(head, left, field));
-            Advice advice =
-                    decisions.policy().asksAboutContent() && !wantsRight && goesOn ? Advice.KEEP : Advice.LEAVE_OUT;
+            Advice advice = decisions.readsStructure() && !wantsRight && goesOn ? Advice.KEEP : Advice.LEAVE_OUT;
             if (!isOtherTable(head, others, advice, decisions)) {
                 return head;
             }

@@ -2,7 +2,6 @@ package io.landfall.reading.layout;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.mark.Mark;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.LeftOut;
@@ -113,7 +112,7 @@ public final class TableFinder {
     private Columns match(Frame found, List<Integer> onSheet) throws IOException {
         Frame frame = ColumnMatch.withGroups(found, contract, names, decisions);
         int[] columnOfField = names.matchWithPositions(
-                frame.names(), decisions.policy().neverWaits() || hasHeadersAtPositions(frame.names()));
+                frame.names(), decisions.keepsDeclared() || hasHeadersAtPositions(frame.names()));
         CrossTable.match(contract, frame, columnOfField);
         if (!frame.header().isEmpty()
                 && frame.units().isEmpty()
@@ -121,7 +120,7 @@ public final class TableFinder {
                 && !frame.below().isEmpty()) {
             RowShape shape = frame.shape().declared(columnOfField, contract.columns());
             boolean isDeclared = contract.csv().header().unitsLine()
-                    && (decisions.policy().neverWaits()
+                    && (decisions.keepsDeclared()
                             || !shape.fit(frame.below().get(0)).isData());
             frame = frame.withUnits(Math.max(UnitRows.count(frame.below(), shape), isDeclared ? 1 : 0));
         }
@@ -228,11 +227,7 @@ public final class TableFinder {
                 head.entry(),
                 head.syntax(),
                 FormLines.numbered(lines, rows, contract),
-                lengths.fields(
-                                columns.ofField(),
-                                decisions,
-                                DoubtPolicy.of(contract).grows(),
-                                sampled)
+                lengths.fields(columns.ofField(), decisions, contract.grows(), sampled)
                         .withFilledDown(filled.stream()
                                 .map(field -> columns.ofField()[field])
                                 .toList()),

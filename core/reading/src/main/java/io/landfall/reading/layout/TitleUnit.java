@@ -102,7 +102,7 @@ public record TitleUnit(String text, String scale, String measure) {
         TitleUnit unit = found.get();
         Optional<TitleUnit> declared = declared(terms.contract());
         if (declared.map(unit::differsFrom)
-                .orElseGet(() -> terms.decisions().policy().asksAboutContent()
+                .orElseGet(() -> terms.decisions().readsStructure()
                         && !unit.isScaleOf(terms.contract().columns()))) {
             terms.decisions()
                     .confirms(TitleQuestions.unit(

@@ -3,7 +3,6 @@ package io.landfall.reading.layout;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.OpenTypes;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Check;
 import io.landfall.format.record.Grid;
@@ -57,7 +56,7 @@ public record UnreadValues(List<String> names, List<CellKind> kinds, BiPredicate
     static void check(Grid rows, Frame frame, int[] columnOfField, Terms terms) throws IOException {
         DatasetContract contract = terms.contract();
         boolean isOpen = contract.reading().open().contains(TOPIC);
-        if (!isOpen && !DoubtPolicy.of(contract).grows()) {
+        if (!isOpen && !contract.grows()) {
             return;
         }
         List<Column> columns = contract.columns();

@@ -59,7 +59,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
             throws IOException {
         MarkedRows marked = MarkedRows.of(whole, frame, decisions);
         PrintedLines printed = new PrintedLines(marked.others(whole), frame, shape, decisions);
-        boolean mayHaveSideNotes = !decisions.policy().neverWaits();
+        boolean mayHaveSideNotes = !decisions.keepsDeclared();
         Body body = new Body(printed.without(whole), frame, shape, row -> {
             if (marked.leftOut().containsKey(row.line())) {
                 return Optional.of(Role.NOTE);
@@ -99,7 +99,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
         Optional<Total> total = sampled ? stated.ofSample() : stated.total();
         countLeftOut(body, marked.leftOut(), total);
         printed.addTo(body.account);
-        if (decisions.policy().asksAboutContent() && !marked.hasGroups() && isSheet(body) && formLines.isEmpty()) {
+        if (decisions.readsStructure() && !marked.hasGroups() && isSheet(body) && formLines.isEmpty()) {
             Outline.pin(body, sums);
         }
         if (!marked.summing().isEmpty()) {
@@ -131,7 +131,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
     private static void checkAssumedRows(Body body, Set<Line> given, Decisions decisions) throws IOException {
         List<Line> sums = body.where(
                 line -> line.isRow() && line.isFixed && line.isProven && line.margin > 0 && !given.contains(line));
-        if (!sums.isEmpty() && !decisions.policy().asksAboutContent()) {
+        if (!sums.isEmpty() && !decisions.readsStructure()) {
             decisions.check(new Check(
                     Check.Kind.NO_SUMS_AMONG_ROWS,
                     Check.State.FAILS,
@@ -204,7 +204,7 @@ public record BodyReading(LineAccount account, Optional<Total> total) {
                 && !line.isFixed
                 && line.hasAny(Sign.TOTAL_WORD, Sign.CALLED_TOTAL)
                 && line.has(Sign.VALUES));
-        if (!kept.isEmpty() && !decisions.policy().neverWaits()) {
+        if (!kept.isEmpty() && !decisions.keepsDeclared()) {
             body.fetch(kept.subList(0, 1));
             Row row = body.row(kept.get(0));
             decisions.note(Message.of("reading.total-kept")

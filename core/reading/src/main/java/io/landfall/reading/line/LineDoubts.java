@@ -1,5 +1,6 @@
 package io.landfall.reading.line;
 
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.reading.Question;
 import io.landfall.format.record.Row;
 import io.landfall.reading.decision.Decisions;
@@ -141,7 +142,7 @@ final class LineDoubts {
         List<Breakdown> breakdowns = new ArrayList<>(Breakdown.in(body, sums));
         boolean isFlatOutline = isFlatOutline(sums);
         hasOutline = body.lines.stream().anyMatch(line -> line.has(Sign.OUTLINED) && line.margin >= CLEAR);
-        hasNamedSums = decisions.policy().asksAboutContent()
+        hasNamedSums = decisions.readsStructure()
                 && body.lines.stream()
                         .anyMatch(line -> line.has(Sign.TOTAL_AMONG_WORDS) && line.isProven && !line.isRow());
         areGrouped =
@@ -206,7 +207,7 @@ final class LineDoubts {
                 .toList();
         long covered =
                 heads.stream().mapToLong(sum -> 1L + sum.parts().cardinality()).sum();
-        return !decisions.policy().asksAboutContent()
+        return !decisions.readsStructure()
                 && heads.size() > 1
                 && body.row(body.lines.get(0)).isOfSheet()
                 && covered
@@ -220,7 +221,7 @@ final class LineDoubts {
         if (topic == Lines.SUMS && MissingNames.mayBeRows(body, lines)) {
             question = question.withoutRecommendation();
         }
-        boolean isClear = decisions.policy().asksAboutContent()
+        boolean isClear = decisions.readsStructure()
                 && lines.stream().noneMatch(line -> line.isRow() || !isClear(line))
                 && (topic != Lines.SUMS || areGrouped);
         Optional<String> given = decisions.given(question);
@@ -290,13 +291,13 @@ final class LineDoubts {
             return Lines.SUMS;
         }
         if (line.isLabelled()) {
-            return line.has(Sign.OWN_NAMES) && decisions.policy().neverWaits() ? Lines.SUMS : null;
+            return line.has(Sign.OWN_NAMES) && decisions.keepsDeclared() ? Lines.SUMS : null;
         }
         boolean isPlain = line.hasAny(Sign.NO_NAME, Sign.SPARSE) || (line.isExact && line.evidence > BEYOND_CHANCE);
         boolean isSure = line.isProven && line.margin > (isPlain ? 1 : CLEAR);
         if (line.has(Sign.LACKS_NAMES)
                 && (isSure || line.has(Sign.DERIVED))
-                && (line.has(Sign.STATISTIC_WORD) || !decisions.policy().doubtsUnlabelledSums())) {
+                && (line.has(Sign.STATISTIC_WORD) || !decisions.raises(DoubtKind.UNLABELLED_SUM))) {
             return null;
         }
         if (line.has(Sign.STATISTIC_WORD) || line.hasAny(Sign.BESIDE_STATISTIC, Sign.BELOW_STATISTIC, Sign.SHARE)) {
@@ -329,7 +330,7 @@ final class LineDoubts {
             return Lines.BLANK;
         }
         // Releases 1.1 and 1.2 left out the tax below a total, and figures in a marked note, under every contract.
-        boolean isKnown = !decisions.policy().asksAboutContent()
+        boolean isKnown = !decisions.readsStructure()
                 && (line.has(Sign.NOTE_MARK)
                         || (line.has(Sign.BELOW_SUM) && !line.hasAny(Sign.NAMED, Sign.BELOW_TABLE)));
         boolean isExplained = isKnown || line.hasAny(Sign.NO_VALUES, Sign.NO_NUMBERS, Sign.COMMENT);

@@ -30,7 +30,7 @@ final class PrintedLines {
         List<PageBreaks.Found> found = PageBreaks.find(body, frame, shape);
         List<Row> between = found.stream().map(PageBreaks.Found::row).toList();
         if (!found.isEmpty()
-                && (decisions.policy().asksAboutContent()
+                && (decisions.readsStructure()
                         || decisions.confirms(LineQuestions.leaveOut(
                                 Lines.PAGES, frame.scope(), named(between), Advice.LEAVE_OUT)))) {
             breaks = found;

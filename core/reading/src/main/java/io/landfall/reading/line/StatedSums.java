@@ -92,7 +92,7 @@ final class StatedSums {
                     .map(Compared::line)
                     .collect(Collectors.toSet());
             doubtful.forEach(line -> line.role = agreeing.contains(line) ? Role.SUM : Role.ROW);
-            askAboutTotals(wrong, decisions.policy().asksAboutContent() ? Advice.KEEP : Advice.LEAVE_OUT);
+            askAboutTotals(wrong, decisions.readsStructure() ? Advice.KEEP : Advice.LEAVE_OUT);
         }
         compare();
         if (askAboutGroups(wrong(line -> !line.isLabelled() && line.hasAny(Sign.BOLD, Sign.PARENT)))) {

@@ -105,7 +105,7 @@ public final class RowLengths {
         // Release 1.0 rightly rejected a few short lines among lines that spell out their empty fields.
         boolean isHabit = count >= 2
                 && !(isLenient && lackFirstFields())
-                && (!decisions.policy().neverWaits() || (emptyEnds == 0 && 20 * count >= rows));
+                && (!decisions.keepsDeclared() || (emptyEnds == 0 && 20 * count >= rows));
         if (isHabit) {
             decisions.note(Message.of("reading.short-lines").with("count", count));
         }

@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.OpenTypes;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.format.record.CellType;
 import io.landfall.format.record.Row;
@@ -84,7 +83,7 @@ final class ColumnEvidence {
      */
     ColumnEvidence(Column column, Terms terms, boolean isLenient) {
         DatasetContract contract = terms.contract();
-        this.readsAffixes = DoubtPolicy.of(contract).grows();
+        this.readsAffixes = contract.grows();
         this.keepsRows = OpenTypes.keepsRows(contract);
         this.column = column;
         this.declared = terms.declared().apply(column);

@@ -88,7 +88,7 @@ public final class DayOrder {
                     .findFirst()
                     .filter(any -> ofFile.size() == 1
                             && !column.hasDots()
-                            && !(decisions.policy().neverWaits() && declared.isPresent()));
+                            && !(decisions.keepsDeclared() && declared.isPresent()));
             Optional<DateOrder> known =
                     inHeader(header).or(() -> neighbours).or(() -> expected).filter(orders::contains);
             if (known.isPresent()) {

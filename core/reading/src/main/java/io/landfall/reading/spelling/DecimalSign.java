@@ -1,5 +1,6 @@
 package io.landfall.reading.spelling;
 
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.reading.Question;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.value.WrittenNumber;
@@ -37,7 +38,7 @@ public final class DecimalSign {
                 .forEach(ofFile::add);
         this.prefersPoint = prefersPoint;
         this.commasPartThousands = columns.stream().anyMatch(NumberEvidence::goesOnFromHundreds);
-        boolean asks = decisions.policy().grows() && ofFile.isEmpty();
+        boolean asks = decisions.raises(DoubtKind.THOUSANDS) && ofFile.isEmpty();
         this.hasWholes = asks && columns.stream().anyMatch(column -> column.hasPointsBesideWholes(1));
         this.pointsMayPartThousands = asks && columns.stream().anyMatch(column -> column.hasPointsBesideWholes(3));
         this.scope = scope;
@@ -86,8 +87,7 @@ public final class DecimalSign {
     private Question question(String header, String example) {
         WrittenNumber number = WrittenNumber.of(example).orElseThrow();
         boolean isPointFirst = !(hasWholes && example.contains("."))
-                && (prefersPoint
-                        || !(example.contains(",") || decisions.policy().neverWaits()));
+                && (prefersPoint || !(example.contains(",") || decisions.keepsDeclared()));
         Map<String, BigDecimal> values = new LinkedHashMap<>();
         for (String sign : isPointFirst ? List.of(".", ",") : List.of(",", ".")) {
             values.put(sign, number.value(sign).orElseThrow());

@@ -6,7 +6,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.columns.OpenTypes;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
@@ -115,7 +114,7 @@ final class GrowingTypes {
 
     /** Senders may each have their own order, so only a dataset without them learns one. */
     private void learn(ColumnEvidence evidence, DateOrder order, String format) {
-        if (!DoubtPolicy.of(contract).grows()
+        if (!contract.grows()
                 || !contract.senders().all().isEmpty()
                 || order == DateOrder.YMD
                 || evidence.cells.has(CellType.DATE)) {

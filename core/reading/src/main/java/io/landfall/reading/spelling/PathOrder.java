@@ -2,7 +2,6 @@ package io.landfall.reading.spelling;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.format.value.WrittenDate;
 import io.landfall.format.value.WrittenTime;
@@ -35,7 +34,7 @@ public final class PathOrder {
 
     static Optional<Column> column(DatasetContract contract) {
         return contract.columns().stream()
-                .filter(each -> DoubtPolicy.of(contract).grows() && CellKind.of(each.type()) == CellKind.TIME)
+                .filter(each -> contract.grows() && CellKind.of(each.type()) == CellKind.TIME)
                 .filter(each ->
                         contract.overview().time().map(each.name()::equals).orElse(true))
                 .findFirst()

@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Percent;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.LeftOut;
@@ -69,8 +68,7 @@ public final class Spellings {
         for (int i = 0; i < read.length; i++) {
             Column column = contract.columns().get(columnOfField[read[i]]);
             ofRead[i] = fields.computeIfAbsent(
-                    columnOfField[read[i]],
-                    any -> new ColumnEvidence(column, terms, !decisions.policy().neverWaits()));
+                    columnOfField[read[i]], any -> new ColumnEvidence(column, terms, !decisions.keepsDeclared()));
         }
     }
 
@@ -156,15 +154,14 @@ public final class Spellings {
         String declared = String.valueOf(contract.csv().decimalSeparator());
         boolean holds = holds(Question.Kind.DECIMAL) && evidence.isDeclared(numbers.ambiguous());
         // A stray value must not change what release 1.0 stored of the others.
-        String sign = holds && decisions.policy().neverWaits() && evidence.hasFewOthers()
+        String sign = holds && decisions.keepsDeclared() && evidence.hasFewOthers()
                 ? declared
                 : column.type() instanceof ColumnType.Int64
                         ? signs.ofIntegers(numbers, column.source(), holds ? declared : "")
                         : signs.of(numbers, column.source(), holds ? declared : "");
         growing.ofNumbers(evidence, sign.isEmpty() ? declared : sign);
         boolean hasPercentCells = evidence.cells.has(CellType.PERCENT)
-                && (!decisions.policy().neverWaits()
-                        || contract.reading().percents().containsKey(column.name()));
+                && (!decisions.keepsDeclared() || contract.reading().percents().containsKey(column.name()));
         if (!hasPercentCells
                 && evidence.isAsDeclared()
                 && (sign.isEmpty() || sign.equals(declared))
@@ -177,7 +174,7 @@ public final class Spellings {
         if (hasPercentCells || !numbers.percent().isEmpty()) {
             traits.add(percent(evidence));
         }
-        if (DoubtPolicy.of(contract).findsLayout() && column.type() instanceof ColumnType.Decimal) {
+        if (contract.findsLayout() && column.type() instanceof ColumnType.Decimal) {
             traits.add(Trait.BINARY_NOISE);
         }
         return Optional.of(new Spelling(
@@ -238,9 +235,7 @@ public final class Spellings {
             return scale == Percent.FRACTION ? Trait.PERCENT_FRACTION : Trait.PERCENT_POINTS;
         }
         boolean hasCells = evidence.cells.has(CellType.PERCENT);
-        if (hasCells
-                && contract.format().hasSheets()
-                && DoubtPolicy.of(contract).prefersDeclared()) {
+        if (hasCells && contract.format().hasSheets() && contract.prefersDeclared()) {
             return Trait.PERCENT_FRACTION;
         }
         if (!hasCells
@@ -258,12 +253,11 @@ public final class Spellings {
         }
         Column column = evidence.column;
         String format = TimeTypes.format(column.type());
-        if (evidence.isAsDeclared() && decisions.policy().neverWaits()) {
+        if (evidence.isAsDeclared() && decisions.keepsDeclared()) {
             return Optional.empty();
         }
         Optional<DateOrder> declared = DayOrder.numbered(column.type())
-                .filter(one -> evidence.declaresOrder()
-                        || (DoubtPolicy.of(contract).grows() && evidence.times.hasShapeOf(one)))
+                .filter(one -> evidence.declaresOrder() || (contract.grows() && evidence.times.hasShapeOf(one)))
                 .findFirst()
                 .flatMap(DayOrder::ofFormat);
         Optional<DateOrder> order = order(evidence, orders, declared.filter(any -> holds(Question.Kind.DATE_ORDER)));

@@ -9,7 +9,6 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Attributes;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.columns.Growth;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.json.Json;
@@ -67,7 +66,7 @@ public final class TitleColumns {
     private static void addSender(String name, Terms terms) {
         Message note = Message.of("title.new-sender").with("sender", Decisions.shown(name));
         terms.decisions().note(note);
-        if (DoubtPolicy.of(terms.contract()).grows()) {
+        if (terms.contract().grows()) {
             terms.decisions()
                     .need(new Growth(
                             Growth.Kind.SENDER, name, ofSender(terms.contract()).orElseThrow(), note));

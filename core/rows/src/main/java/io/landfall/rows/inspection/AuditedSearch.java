@@ -3,6 +3,7 @@ package io.landfall.rows.inspection;
 import io.landfall.audit.Finding;
 import io.landfall.audit.Findings;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Check;
@@ -98,7 +99,7 @@ final class AuditedSearch {
                         .noneMatch(line ->
                                 LineDecisions.has(lines(decisions, fault).weighed(), line)))
                 .toList();
-        if (rows.isEmpty() || !decisions.policy().findsLayout()) {
+        if (rows.isEmpty() || !contract.findsLayout()) {
             return askAboutLost(data, first, rows).inspection();
         }
         Reading second = searchAndAudit(data, addLines(decisions.again(), rows, LineDecisions::mustBeRows));
@@ -129,13 +130,15 @@ final class AuditedSearch {
     private Reading askAboutLost(List<Container.Entry> data, Reading reading, List<Finding> rows) throws IOException {
         Decisions decisions = reading.decisions;
         List<Finding> doubts = reading.faults(Finding.Kind.LOST_ROWS, Finding.Kind.LOST);
-        if (doubts.isEmpty()
-                || !decisions.policy().asksAboutContent()
-                || decisions.policy().neverWaits()) {
+        if (doubts.isEmpty()) {
             return reading;
         }
         Question question = question(reading, doubts);
-        boolean leavesOut = decisions.confirms(question);
+        Optional<String> answer = decisions.ask(DoubtKind.CONTENT, question);
+        if (answer.isEmpty()) {
+            return reading;
+        }
+        boolean leavesOut = !answer.get().equals(Decisions.KEEP);
         boolean isAnswered = decisions.used().containsKey(question.id());
         Decisions next = decisions;
         Inspection found = reading.found;

@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.CsvDialect.HeaderLayout;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.columns.OpenTypes;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.LeftOut;
@@ -175,7 +174,7 @@ final class DeclaredFit {
 
     /** With the note on absent columns that the search would give. */
     private static List<Message> notes(DatasetContract contract, Inspection declared) {
-        if (!DoubtPolicy.of(contract).findsLayout() || contract.format() != FileFormat.CSV) {
+        if (!contract.findsLayout() || contract.format() != FileFormat.CSV) {
             return declared.notes();
         }
         List<Column> absent = new ArrayList<>(contract.columns());
@@ -204,7 +203,7 @@ final class DeclaredFit {
                         .filter(column -> column.fromName().isEmpty())
                         .count();
         boolean isAllKnown = matched == columnOfField.length;
-        boolean fits = DoubtPolicy.of(contract).findsLayout()
+        boolean fits = contract.findsLayout()
                 ? (isComplete || (header.present() && matched > 1))
                         && isAllKnown
                         && header.skipLines() == 0
@@ -236,7 +235,7 @@ final class DeclaredFit {
     }
 
     private static Optional<Table> records(DatasetContract contract, DeclaredContent content, Inspection declared) {
-        boolean mayHideNames = DoubtPolicy.of(contract).findsLayout()
+        boolean mayHideNames = contract.findsLayout()
                 && declared.ranges().get(0).rows() > 0
                 && (contract.place().isPresent() || declared.header().stream().anyMatch(name -> name.contains(".")));
         return content.hasOtherNames() || mayHideNames

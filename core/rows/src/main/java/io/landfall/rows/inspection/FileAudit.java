@@ -8,6 +8,7 @@ import io.landfall.audit.Rows;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Table;
 import io.landfall.contract.reading.TableLayout;
@@ -186,10 +187,10 @@ public final class FileAudit {
                 batch -> taker.test(new BatchRows(batch, validation.validate(batch))));
     }
 
-    private static Decided decided(Table table, TableLayout layout, Decisions decisions) {
+    private Decided decided(Table table, TableLayout layout, Decisions decisions) {
         LineDecisions lines = decisions.lines(table.entry(), table.syntax().sheet());
-        boolean isHeaderMarked = hasMark(decisions, Mark.Kind.HEADER, Mark.Kind.ROWS_AFTER)
-                || decisions.policy().prefersDeclared();
+        boolean isHeaderMarked =
+                hasMark(decisions, Mark.Kind.HEADER, Mark.Kind.ROWS_AFTER) || contract.prefersDeclared();
         SkippedLines continued = new SkippedLines(
                 hasAnswer(layout, "second-table:continued") ? table.lines().continued() : "");
         return new Decided(
@@ -204,7 +205,7 @@ public final class FileAudit {
                 hasMark(decisions, Mark.Kind.COLUMNS)
                         || hasAnswer(layout, "second-table:beside")
                         || hasAnswer(layout, "unnamed-field")
-                        || !decisions.policy().grows());
+                        || !decisions.raises(DoubtKind.UNREAD_FIELD));
     }
 
     private static boolean hasAnswer(TableLayout layout, String topic) {
@@ -217,7 +218,7 @@ public final class FileAudit {
 
     private void addUnreadSheets(Audit audit, int entry) throws IOException {
         boolean isDeclared = contract.place().isPresent()
-                || decisions.policy().prefersDeclared()
+                || contract.prefersDeclared()
                 || hasMark(decisions, Mark.Kind.ONLY_SHEET, Mark.Kind.LEAVE_SHEET);
         for (Sheet sheet : Formats.book(layout.format(), container, entry).sheets()) {
             boolean isRead = layout.tables().stream()

@@ -3,7 +3,6 @@ package io.landfall.rows.inspection;
 import io.landfall.audit.Findings;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.TableLayout;
@@ -137,8 +136,7 @@ public final class InspectContent {
             }
             int entry = tables.get(0).number();
             boolean isRead = Formats.of(container, entry) == FileFormat.XLS
-                    && (contract.format() == FileFormat.XLS
-                            || !DoubtPolicy.of(contract).isStrict());
+                    && (contract.format() == FileFormat.XLS || !contract.readsOnlyDeclared());
             return isRead ? Optional.empty() : Formats.foreign(contract.format(), container, entry);
         } catch (UnreadableFileException e) {
             return Optional.empty(); // reading reports the damaged archive, in the words of its format
@@ -146,7 +144,7 @@ public final class InspectContent {
     }
 
     private Inspection read(Original original, Decisions.Asker asker) throws IOException {
-        if (DoubtPolicy.of(contract).isStrict()) {
+        if (contract.readsOnlyDeclared()) {
             return again(original, Optional.empty());
         }
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
@@ -178,8 +176,7 @@ public final class InspectContent {
      * Empty where there are no lines to lose: under a strict contract, without a layout, and for records that name their fields.
      */
     public Optional<Findings> audit(Original original, Optional<TableLayout> layout) throws IOException {
-        if (DoubtPolicy.of(contract).isStrict()
-                || layout.filter(FileAudit::hasLines).isEmpty()) {
+        if (contract.readsOnlyDeclared() || layout.filter(FileAudit::hasLines).isEmpty()) {
             return Optional.empty();
         }
         try (Container container = Container.open(original, ContentLimits.DEFAULT)) {
@@ -265,14 +262,11 @@ public final class InspectContent {
         FileFormat found = formatOf(container, data);
         // Release 1.0 read no other workbooks than those that a contract declares.
         boolean isNew = found.hasSheets()
-                ? contract.format() != FileFormat.XLSX
-                        || found != FileFormat.XLSX
-                        || DoubtPolicy.of(contract).findsLayout()
+                ? contract.format() != FileFormat.XLSX || found != FileFormat.XLSX || contract.findsLayout()
                 : found == FileFormat.DBF
                         || found == FileFormat.XML
                         || RecordSource.readsSections(contract, found)
-                        || (contract.format().hasSheets()
-                                && DoubtPolicy.of(contract).findsLayout());
+                        || (contract.format().hasSheets() && contract.findsLayout());
         if (isNew || contract.reading().unpivot().isPresent()) {
             return search.inspect(data, decisions);
         }
@@ -301,7 +295,7 @@ public final class InspectContent {
         if (fitting.isPresent()) {
             return fitting.get();
         }
-        if (DoubtPolicy.of(contract).findsLayout()) {
+        if (contract.findsLayout()) {
             return search.inspect(data, decisions);
         }
         decisions.readAsDeclared();

@@ -2,7 +2,6 @@ package io.landfall.rows.inspection;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Table;
@@ -69,21 +68,20 @@ final class LayoutSearch {
 
     Inspection inspect(List<Container.Entry> data) throws IOException {
         TableFinder finder = finder(contract, decisions);
-        if (DoubtPolicy.of(contract).findsLayout()
-                && ZipContent.likelyTables(data).size() > 1) {
+        if (contract.findsLayout() && ZipContent.likelyTables(data).size() > 1) {
             repeated = Optional.of(new RepeatedEntries(decisions));
         }
         List<Container.Entry> unread = new ArrayList<>(data);
         Optional<UnreadableFileException> refusal = Optional.empty();
         for (Container.Entry entry : MarkedSheets.entries(
-                decisions.policy().neverWaits() ? data : ZipContent.likelyTables(data), decisions.marks())) {
+                decisions.keepsDeclared() ? data : ZipContent.likelyTables(data), decisions.marks())) {
             try {
                 add(entry, finder);
                 unread.remove(entry);
             } catch (UnreadableFileException e) {
                 if (!SIDE_FILES.contains(e.reason())
                         || e.coded().code().equals("file.missing-columns")
-                        || decisions.policy().neverWaits()) {
+                        || decisions.keepsDeclared()) {
                     throw e;
                 }
                 refusal = refusal.or(() -> Optional.of(e));

@@ -118,7 +118,7 @@ public record RecordSource(FileFormat format, Syntax syntax, List<String> names,
             }
         }
         boolean keepsDeclared = !isLines
-                && (decisions.policy().neverWaits()
+                && (decisions.keepsDeclared()
                         || (!declared.place().isEmpty()
                                 && best.filter(each -> known.applyAsInt(each) > 0)
                                         .isEmpty()));

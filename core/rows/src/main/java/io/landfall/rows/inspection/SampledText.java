@@ -5,7 +5,6 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.mark.Mark;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Syntax;
@@ -137,7 +136,7 @@ final class SampledText {
                 return Optional.empty();
             }
         }
-        if (DoubtPolicy.of(contract).prefersDeclared() && hasDeclaredHeader(head)) {
+        if (contract.prefersDeclared() && hasDeclaredHeader(head)) {
             decisions.readAsDeclared();
         }
         TableFinder.Matched matched = finder.match(() -> new ByteArrayInputStream(head));

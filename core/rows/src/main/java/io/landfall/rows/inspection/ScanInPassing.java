@@ -3,7 +3,6 @@ package io.landfall.rows.inspection;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.format.container.Container;
 import io.landfall.format.csv.RecordScanner;
 import io.landfall.format.source.UnreadableFileException;
@@ -30,7 +29,7 @@ public final class ScanInPassing implements Witness {
 
     public ScanInPassing(DatasetContract contract, long rangeBytes, long length, Map<String, String> answers) {
         this.contract = contract;
-        boolean isStrict = DoubtPolicy.of(contract).isStrict();
+        boolean isStrict = contract.readsOnlyDeclared();
         boolean isText = contract.format() == FileFormat.CSV;
         this.large = isText && !isStrict && length > LARGE_BYTES
                 ? Optional.of(new SampledText(contract, rangeBytes, length, answers))

@@ -7,7 +7,6 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.PublishRules;
 import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
 import io.landfall.contract.internal.series.SeriesRules;
@@ -286,10 +285,6 @@ public final class RelationRules {
 
     public boolean hasDeliveries() {
         return !hasSeries() && !contract.fileRules().delivery().isEmpty();
-    }
-
-    public DoubtPolicy policy() {
-        return DoubtPolicy.of(contract);
     }
 
     private Optional<PublishRules.SameKey> sameKey() {

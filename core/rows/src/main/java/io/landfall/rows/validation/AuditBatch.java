@@ -5,7 +5,6 @@ import io.landfall.audit.AuditedTable;
 import io.landfall.audit.RowTally;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.Statement.Item;
 import io.landfall.contract.reading.Statement.Kind;
@@ -39,7 +38,7 @@ public final class AuditBatch {
     /** Strict contracts, APIs and topics are not audited. */
     public static boolean applies(RangeContext context) {
         return !context.empty()
-                && !DoubtPolicy.of(context.contract()).isStrict()
+                && !context.contract().readsOnlyDeclared()
                 && !context.file().file().wasCollected();
     }
 

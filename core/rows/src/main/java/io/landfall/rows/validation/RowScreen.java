@@ -6,7 +6,6 @@ import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.OpenTypes;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.format.record.Row;
 import io.landfall.format.value.MissingMarks;
@@ -59,7 +58,7 @@ public final class RowScreen {
     private final Map<String, Column> byName = new HashMap<>();
     private final Charset charset;
     private final char delimiter;
-    private final boolean asks;
+    private final boolean findsLayout;
     private final boolean isLenient;
     private final boolean keepsRows;
     private final Set<String> sideColumns;
@@ -87,8 +86,8 @@ public final class RowScreen {
         this.columns = contract.columns();
         this.charset = Charset.forName(dialect.charset());
         this.delimiter = dialect.delimiter();
-        this.asks = DoubtPolicy.of(contract).findsLayout();
-        this.isLenient = DoubtPolicy.of(contract).grows();
+        this.findsLayout = contract.findsLayout();
+        this.isLenient = contract.grows();
         this.mayHaveWords = columns.stream()
                 .filter(column -> isLenient && CodeQuestion.mayHaveWords(contract, column))
                 .map(Column::name)
@@ -149,7 +148,7 @@ public final class RowScreen {
             boolean isShort = row.column().isEmpty()
                     && (isAtEdge
                             || isLenient
-                            || misshapen > Math.max(1, asks ? 0 : lastRow / 40)
+                            || misshapen > Math.max(1, findsLayout ? 0 : lastRow / 40)
                             || batch.hasMalformed()
                             || 2 * batch.fieldCount((int) (row.row() - batch.firstRow()))
                                     <= batch.context().fields());
@@ -280,7 +279,7 @@ public final class RowScreen {
         if (!fault.rule().equals("type")) {
             return column.type() instanceof ColumnType.Text && !text.equals(fault.value());
         }
-        if (text.isEmpty() || (asks && !column.required() && Vocabulary.isMissing(text))) {
+        if (text.isEmpty() || (findsLayout && !column.required() && Vocabulary.isMissing(text))) {
             return true;
         }
         if (keepsRows
@@ -478,6 +477,6 @@ public final class RowScreen {
                         || text.startsWith(" \"")
                         || text.contains("E+")
                         || text.isBlank()
-                        || (asks && !Row.trimmed(text).equals(text)));
+                        || (findsLayout && !Row.trimmed(text).equals(text)));
     }
 }

@@ -3,7 +3,6 @@ package io.landfall.job.control.files;
 import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
@@ -91,8 +90,7 @@ public final class ReprocessFiles implements Handler {
             plan.addNamed(chosen.dataset(), chosen.fileId().get());
             return plan.build();
         }
-        boolean mayHaveStarted = chosen.older()
-                && (chosen.withFailed() || DoubtPolicy.of(contract).rereadsStoredFiles());
+        boolean mayHaveStarted = chosen.older() && (chosen.withFailed() || contract.rereadsStoredFiles());
         for (ChosenFiles.Chosen file : chosen.find(new KnownFiles(hdfs), contracts)) {
             if (chosen.isByAudit()) {
                 plan.addListed(file);

@@ -4,7 +4,6 @@ import io.landfall.contract.answer.LastingAnswers.Lasting;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Glob;
@@ -69,7 +68,7 @@ public final class IncludeFiles implements Handler {
             throw new RefusedException(Message.of("command.include.matches").with("file", shown));
         }
         FileFormat format = format(contract, name);
-        if (DoubtPolicy.of(contract).isStrict()
+        if (contract.readsOnlyDeclared()
                 && format != contract.format()
                 && !JSON.containsAll(List.of(format, contract.format()))) {
             throw new RefusedException(Message.of("command.include.strict")

@@ -14,7 +14,6 @@ import io.landfall.contract.edit.Edits;
 import io.landfall.contract.edit.InvalidEditException;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.columns.OpenTypes;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.layout.FileRef;
@@ -104,7 +103,7 @@ final class GrowContract {
         if (!needs.isEmpty() && TotalRules.of(contract).form().isPresent()) {
             postponeSimilarSenders(needs);
         }
-        if (!DoubtPolicy.of(contract).grows() || (needs.isEmpty() && !asks) || ++rounds > MAX_ROUNDS) {
+        if (!contract.grows() || (needs.isEmpty() && !asks) || ++rounds > MAX_ROUNDS) {
             return Optional.empty();
         }
         // A newer contract may have what these files need, or what they ask.

@@ -6,7 +6,6 @@ import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 import io.landfall.contract.internal.summary.FormFormula;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
@@ -73,8 +72,7 @@ public final class CheckedForms {
         this.yearToDate = formulas.rules().measures().stream()
                 .filter(measure -> measure.isYearToDate() && !isForm)
                 .toList();
-        this.applies = !(formulas.all().isEmpty() && yearToDate.isEmpty())
-                && !DoubtPolicy.of(contract).isStrict();
+        this.applies = !(formulas.all().isEmpty() && yearToDate.isEmpty()) && !contract.readsOnlyDeclared();
     }
 
     /** Whether ledger entries may have such checks. */

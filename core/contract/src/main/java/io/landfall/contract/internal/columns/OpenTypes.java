@@ -4,7 +4,6 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.OddValues;
-import io.landfall.contract.internal.policy.DoubtPolicy;
 
 /** The columns of a drafted contract whose type gives way to the values of a file. */
 public final class OpenTypes {
@@ -34,7 +33,7 @@ public final class OpenTypes {
 
     /** In a key, or in a column with a pattern or a list of values, another kind of value is a mistake. */
     public static boolean mayChange(DatasetContract contract, Column column) {
-        return DoubtPolicy.of(contract).grows() && contract.reading().hasField(column) && isFree(contract, column);
+        return contract.grows() && contract.reading().hasField(column) && isFree(contract, column);
     }
 
     /** Whether no key, pattern or list of values is about a column. */
