@@ -22,7 +22,7 @@
       <label data-for="timestamp">${form.label(Attribute.ZONE)}<input type="text" data-set="zone" value="${form.text(name, Attribute.ZONE)}" maxlength="60"></label>
       <label data-for="string|integer">${form.label(Attribute.ALLOWED)}<textarea data-set="allowed" placeholder="${texts.get("editor.lines")}">${form.lines(name, Attribute.ALLOWED)}</textarea></label>
     @endif
-    <label hidden="${isComputed}">${form.label(Attribute.ALIASES)}<textarea data-set="aliases" placeholder="${texts.get("editor.lines")}">${form.lines(name, Attribute.ALIASES)}</textarea></label>
+    @template.editor.keys(texts, form, name, isComputed)
   </div>
   @if(isComputed)
     <p><code>${String.join("; ", formulas)}</code> <a href="/datasets/${contract.dataset()}/formulas">${texts.get("formulas.change")}</a></p>
@@ -42,7 +42,7 @@
       <label data-for="string"><input type="checkbox" data-set="from-sender" checked="${!isNew}">${form.label(Attribute.FROM_SENDER)}</label>
     @endif
     @if(!form.values().of(name, Attribute.SIGN).isUnset())
-      <label><input type="checkbox" data-set="sign" checked>${form.label(Attribute.SIGN)}: ${texts.said(EditWords.sign(contract, name))}</label>
+      <label><input type="checkbox" data-set="sign" checked>${form.label(Attribute.SIGN)}: ${texts.said(EditWords.value(form.values().of(name, Attribute.SIGN), form.values()))}</label>
     @endif
     @if(isNew)
       <button type="button" class="danger" data-remove>${texts.get("editor.remove")}</button>

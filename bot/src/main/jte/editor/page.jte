@@ -48,9 +48,7 @@
     <div class="fields card">
       <label>${form.label(Attribute.UNUSUAL)}<select data-set="unusual">@template.editor.options(form.choices("", "warn", "hold", "ignore"), form.text("", Attribute.UNUSUAL))</select></label>
       <label>${form.label(Attribute.MONTH)}<select data-set="month">@template.editor.options(form.columnsOf("date|timestamp"), form.text("", Attribute.MONTH))</select></label>
-      @for(Attribute list : List.of(Attribute.IGNORED_COLUMNS, Attribute.INBOX_NAMES))
-        <label>${form.label(list)}<textarea data-set="${list.word()}" placeholder="${texts.get("editor.lines")}">${form.lines("", list)}</textarea></label>
-      @endfor
+      @template.editor.keys(texts, form, "", false)
     </div>
 
     <section id="preview" tabindex="-1" aria-labelledby="effects" hidden>

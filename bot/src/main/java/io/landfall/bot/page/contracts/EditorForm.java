@@ -1,5 +1,6 @@
 package io.landfall.bot.page.contracts;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.edit.Attribute;
@@ -129,6 +130,22 @@ public final class EditorForm {
         }
         Stream.of(words).forEach(word -> choices.put(word, texts.said(EditWords.choice(word))));
         return choices;
+    }
+
+    /** The words that the schema of a declared key allows, after the empty choice. */
+    public Map<String, String> choices(Attribute declared) {
+        JsonNode words = declared.key().orElseThrow().schema().path("enum");
+        return choices("editor.none", words.valueStream().map(JsonNode::asText).toArray(String[]::new));
+    }
+
+    /** The attributes with a declared key: those of a column, or of the dataset for an empty name. */
+    public List<Attribute> declared(String column) {
+        return Stream.of(Attribute.values())
+                .filter(attribute -> attribute
+                        .key()
+                        .filter(key -> key.isOfColumn() != column.isEmpty())
+                        .isPresent())
+                .toList();
     }
 
     /** The usual types, and the one that a column has. */

@@ -2,6 +2,8 @@ package io.landfall.bot.page.contracts;
 
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKey;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.edit.Attribute;
@@ -54,9 +56,9 @@ public final class RuleWords {
         } else if (column.fromName().isPresent()) {
             rules.add(texts.get(contract.reading().fromSheet().contains(column.name()) ? "must.sheet" : "must.name"));
         }
-        if (contract.reading().signs().containsKey(column.name())) {
-            rules.add(texts.said(EditWords.sign(contract, column.name())));
-        }
+        ContractKeys.where(ContractKey::isOfColumn)
+                .forEach(key ->
+                        key.words(contract, column.name()).map(texts::said).ifPresent(rules::add));
         if (column.required()) {
             rules.add(texts.get("must.required"));
         }

@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.closing.Harmless;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.schedule.DeliveryRules;
 import io.landfall.contract.source.Source;
@@ -27,19 +28,19 @@ import java.util.Optional;
  * @param folder the dataset's folder in the inbox, unless it has the dataset's name and is its own ({@code landfall.folder})
  */
 public record ArrivalRules(
-        List<String> include,
-        List<String> exclude,
-        Checksum checksum,
-        List<Companion> companions,
-        Duration companionWait,
+        @Harmless List<String> include,
+        @Harmless List<String> exclude,
+        @Harmless Checksum checksum,
+        @Harmless List<Companion> companions,
+        @Harmless Duration companionWait,
         Duplicates duplicates,
-        After after,
+        @Harmless After after,
         KeepRules keep,
         PublishRules publish,
-        Optional<DeliveryRules> deliveries,
-        Optional<Long> largestFile,
-        Optional<Source> source,
-        Optional<Folder> folder) {
+        @Harmless Optional<DeliveryRules> deliveries,
+        @Harmless Optional<Long> largestFile,
+        @Harmless Optional<Source> source,
+        @Harmless Optional<Folder> folder) {
 
     /** Default time that a file and its companions wait for each other. */
     public static final Duration DEFAULT_WAIT = Duration.ofMinutes(10);

@@ -3,6 +3,7 @@ package io.landfall.contract.dataset;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
+import io.landfall.contract.internal.closing.Harmless;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.text.NameSpellings;
 import java.math.BigDecimal;
@@ -39,19 +40,19 @@ import java.util.stream.Stream;
  */
 public record Column(
         String name,
-        String source,
-        ColumnType type,
-        boolean required,
-        Optional<String> pattern,
-        Optional<BigDecimal> minimum,
-        Optional<BigDecimal> maximum,
-        List<String> allowed,
-        Optional<String> unit,
-        String title,
-        Presence presence,
-        int position,
-        Optional<String> minimumFrom,
-        Optional<String> maximumFrom,
+        @Harmless String source,
+        @Harmless ColumnType type,
+        @Harmless boolean required,
+        @Harmless Optional<String> pattern,
+        @Harmless Optional<BigDecimal> minimum,
+        @Harmless Optional<BigDecimal> maximum,
+        @Harmless List<String> allowed,
+        @Harmless Optional<String> unit,
+        @Harmless String title,
+        @Harmless Presence presence,
+        @Harmless int position,
+        @Harmless Optional<String> minimumFrom,
+        @Harmless Optional<String> maximumFrom,
         Optional<String> fromName) {
 
     /** Value of {@code maximumFrom} for days and times that may not lie after the file's arrival. */

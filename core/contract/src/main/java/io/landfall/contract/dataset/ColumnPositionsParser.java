@@ -3,7 +3,6 @@ package io.landfall.contract.dataset;
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.internal.formula.Formula;
 import io.landfall.contract.internal.formula.Phases;
-import io.landfall.contract.internal.title.TitleCell;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,13 +58,11 @@ final class ColumnPositionsParser {
                     && dateColumn.equals(document.text(columns.appendIndex(i).appendProperty("name")))) {
                 continue;
             }
-            if (!document.at(properties.get(i).value(TitleCell.PROPERTY)).isMissingNode()
-                    || !document.at(properties.get(i).value(ReadingRules.FROM_GROUP))
-                            .isMissingNode()) {
-                continue;
-            }
-            if (Stream.of(Formula.PROPERTY, Phases.PROPERTY)
-                    .anyMatch(properties.get(i).values()::containsKey)) {
+            CustomProperties own = properties.get(i);
+            if (ContractKeys.SOURCES.stream()
+                            .anyMatch(key ->
+                                    !document.at(own.value(key.property())).isMissingNode())
+                    || Stream.of(Formula.PROPERTY, Phases.PROPERTY).anyMatch(own.values()::containsKey)) {
                 continue;
             }
             if (none) {

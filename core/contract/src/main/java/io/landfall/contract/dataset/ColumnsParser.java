@@ -22,21 +22,16 @@ final class ColumnsParser {
     private static final String UNIT = "landfall.unit";
     private static final String PRESENCE = "landfall.presence";
     private static final String FROM_NAME = "landfall.fromName";
-    private static final Set<String> PROPERTIES = Set.of(
+    private static final Set<String> PROPERTIES = CustomProperties.withKeys(
+            true,
             UNIT,
             PRESENCE,
             Formula.PROPERTY,
             Phases.PROPERTY,
             Spikes.PROPERTY,
-            ReadingRulesParser.ALIASES,
-            ReadingRulesParser.NULL_WORDS,
             ReadingRulesParser.REPLACE,
-            ReadingRulesParser.PERCENT,
-            SignRule.PROPERTY,
             FROM_NAME,
             ReadingRulesParser.FROM_SHEET,
-            ReadingRules.FROM_GROUP,
-            TitleCell.PROPERTY,
             SendersParser.FROM_SENDER,
             ColumnPositionsParser.POSITION,
             CompanionLimitsParser.MINIMUM_FROM,
@@ -195,12 +190,18 @@ final class ColumnsParser {
         JsonPointer sheet = properties.value(ReadingRulesParser.FROM_SHEET);
         Optional<String> ofFile = fromName(properties.value(FROM_NAME));
         JsonPointer sender = properties.value(SendersParser.FROM_SENDER);
-        JsonPointer group = properties.value(ReadingRules.FROM_GROUP);
-        if (!document.at(group).isMissingNode()) {
-            if (ofFile.isPresent()
+        // The title is checked by the caller, since it may also give the date of a series.
+        List<JsonPointer> sources = ContractKeys.SOURCES.stream()
+                .filter(key -> !key.equals(ContractKeys.FROM_TITLE))
+                .map(key -> properties.value(key.property()))
+                .filter(source -> !document.at(source).isMissingNode())
+                .toList();
+        if (!sources.isEmpty()) {
+            if (sources.size() > 1
+                    || ofFile.isPresent()
                     || !document.at(sheet).isMissingNode()
                     || document.at(sender).asBoolean()) {
-                problems.value(group, "contradicts the value from a name; leave one of them out");
+                problems.value(sources.get(0), "contradicts the value from a name; leave one of them out");
             }
             return Optional.of("(.*)");
         }

@@ -5,7 +5,6 @@ import io.landfall.contract.internal.answer.KeptAnswer;
 import io.landfall.contract.internal.formula.Limit;
 import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.formula.Rule;
-import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.sender.Senders;
@@ -29,17 +28,11 @@ final class ContractParser {
     private static final String REPORT = "landfall.report";
     private static final Set<String> PROPERTIES = Stream.of(
                     Set.of(FORMAT, SHEET, ROWS, CSV, PREPROCESS, REPORT, ContractSqlParser.READS),
-                    Set.of(ReadingRulesParser.READING, ReadingRulesParser.OPEN, ReadingRulesParser.UNPIVOT),
+                    Set.of(ReadingRulesParser.READING, ReadingRulesParser.UNPIVOT),
                     Set.of(SendersParser.SENDERS, OverviewColumns.PROPERTY, FixedForm.PROPERTY, SeriesRules.PROPERTY),
                     Set.of(Rule.PROPERTY, Limit.PROPERTY, NamedFigure.PROPERTY),
                     ArrivalRulesParser.PROPERTIES,
-                    Set.of(
-                            ReadingRulesParser.IGNORED_COLUMNS,
-                            ReadingRulesParser.INBOX_NAMES,
-                            ReadingRules.TITLE_UNIT,
-                            ReadingRules.ODD_VALUES,
-                            Mark.PROPERTY,
-                            KeptAnswer.PROPERTY),
+                    CustomProperties.withKeys(false, KeptAnswer.PROPERTY),
                     FileRulesParser.PROPERTIES)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
@@ -82,8 +75,8 @@ final class ContractParser {
                 companions.parameters(),
                 reading,
                 series.dateColumn());
-        reading.unpivot(properties.value(ReadingRulesParser.UNPIVOT), columns, format);
-        reading.signs(columns);
+        reading.unpivot(properties.value(ReadingRulesParser.UNPIVOT), format);
+        reading.keys();
         FileRules fileRules = FileRulesParser.read(document, problems, properties);
         Set<String> names = columnNames(document);
         Map<String, ColumnType> types = types(columns);

@@ -2,14 +2,12 @@ package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.PathType;
 import com.networknt.schema.SchemaValidatorsConfig;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
-import io.landfall.contract.internal.runtime.Resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,7 +15,6 @@ import java.util.stream.StreamSupport;
 
 /** Validates a document against the JSON Schema of the supported part of the standard. */
 final class ContractSchemaValidator {
-    private static final String RESOURCE = "/io/landfall/contract/schema/dataset-contract.schema.json";
     private static final JsonSchema SCHEMA = load();
 
     private ContractSchemaValidator() {}
@@ -122,7 +119,6 @@ final class ContractSchemaValidator {
     private static JsonSchema load() {
         SchemaValidatorsConfig config =
                 SchemaValidatorsConfig.builder().pathType(PathType.JSON_POINTER).build();
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(Resources.text(ContractSchemaValidator.class, RESOURCE), InputFormat.JSON, config);
+        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(ContractKeys.schema(), config);
     }
 }

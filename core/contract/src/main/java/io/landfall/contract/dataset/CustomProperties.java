@@ -2,6 +2,7 @@ package io.landfall.contract.dataset;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +35,13 @@ record CustomProperties(Map<String, JsonPointer> values) {
             }
         }
         return new CustomProperties(values);
+    }
+
+    /** Some names, and those of the declared keys of a column or the dataset. */
+    static Set<String> withKeys(boolean isOfColumn, String... names) {
+        Set<String> all = new HashSet<>(List.of(names));
+        ContractKeys.where(key -> key.isOfColumn() == isOfColumn).forEach(key -> all.add(key.property()));
+        return Set.copyOf(all);
     }
 
     /** Pointer to a property's value; it points to a missing node if the property is not declared. */

@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.closing.Harmless;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.FormulaNames;
 import io.landfall.contract.internal.series.SeriesRules;
@@ -32,17 +33,17 @@ import java.util.Optional;
  */
 public record DatasetContract(
         String dataset,
-        String title,
-        String version,
-        String sha256,
+        @Harmless String title,
+        @Harmless String version,
+        @Harmless String sha256,
         ArrivalRules arrival,
-        FileFormat format,
-        Optional<String> place,
-        CsvDialect csv,
-        List<Column> columns,
+        @Harmless FileFormat format,
+        @Harmless Optional<String> place,
+        @Harmless CsvDialect csv,
+        @Harmless List<Column> columns,
         FileRules fileRules,
-        List<PreprocessStep> preprocess,
-        Optional<ContractSql> sql,
+        @Harmless List<PreprocessStep> preprocess,
+        @Harmless Optional<ContractSql> sql,
         Optional<ReportBinding> report,
         ReadingRules reading,
         Senders senders,
@@ -231,6 +232,11 @@ public record DatasetContract(
                 senders,
                 overview,
                 series);
+    }
+
+    /** The value of one of {@link ContractKeys}, or its default. */
+    public <T> T get(ContractKey<T> key) {
+        return reading.keys().get(key);
     }
 
     /** The name of its folder in the inbox; external text. */

@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.closing.Harmless;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -17,13 +18,13 @@ import java.util.Optional;
  * @param delivery names of the columns that identify a delivery, of which only the newest file counts ({@code landfall.delivery})
  */
 public record FileRules(
-        UnexpectedColumns unexpected,
-        long minRows,
-        long maxRows,
-        Optional<RejectLimit> rejected,
-        EmptyFile empty,
+        @Harmless UnexpectedColumns unexpected,
+        @Harmless long minRows,
+        @Harmless long maxRows,
+        @Harmless Optional<RejectLimit> rejected,
+        @Harmless EmptyFile empty,
         List<List<String>> keys,
-        UnusualFile unusual,
+        @Harmless UnusualFile unusual,
         List<String> delivery) {
 
     /** The most rows of a file with keys in releases 1.0 and 1.1. It no longer applies. */

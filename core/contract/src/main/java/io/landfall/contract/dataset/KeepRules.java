@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.closing.Harmless;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,7 +16,10 @@ import java.util.stream.Stream;
  * @param bytes most space on HDFS, without its replicas; new files wait while the dataset takes more
  */
 public record KeepRules(
-        Optional<Duration> rows, Optional<Duration> rawCopies, Optional<Duration> rejects, Optional<Long> bytes) {
+        Optional<Duration> rows,
+        @Harmless Optional<Duration> rawCopies,
+        @Harmless Optional<Duration> rejects,
+        @Harmless Optional<Long> bytes) {
     /** Everything is kept. */
     public static final KeepRules ALL =
             new KeepRules(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());

@@ -1,6 +1,5 @@
 package io.landfall.contract.dataset;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.internal.mark.Mark;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -9,25 +8,27 @@ import java.util.List;
 final class MarksParser {
     private MarksParser() {}
 
-    static List<Mark> read(
-            ContractDocument document, ContractProblems problems, JsonPointer place, ReadingRules.Mode mode) {
+    static List<Mark> read(KeyEntry entry) {
         List<Mark> marks;
         try {
-            marks = Mark.listOf(document.at(place));
+            marks = Mark.listOf(entry.value());
         } catch (UncheckedIOException e) {
-            problems.value(place, "must be a list of marks, such as [{mark: no-data, like: {starts: Page}}]");
+            entry.problems()
+                    .value(entry.place(), "must be a list of marks, such as [{mark: no-data, like: {starts: Page}}]");
             return List.of();
         }
-        if (mode == ReadingRules.Mode.STRICT && !marks.isEmpty()) {
-            problems.value(place, "has no effect on strict reading; set " + ReadingRulesParser.READING + " to ask");
+        if (!marks.isEmpty()) {
+            entry.requireNotStrict();
         }
         for (int i = 0; i < marks.size(); i++) {
             if (!marks.get(i).hasContent()) {
-                problems.value(
-                        place.appendIndex(i), "needs " + needs(marks.get(i).mark()));
+                entry.problems()
+                        .value(
+                                entry.place().appendIndex(i),
+                                "needs " + needs(marks.get(i).mark()));
             }
         }
-        return marks;
+        return List.copyOf(marks);
     }
 
     private static String needs(Mark.Kind kind) {

@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.closing.Harmless;
 import io.landfall.contract.internal.summary.Summaries;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,10 @@ import java.util.Optional;
  * @param summaries the numbers that are not plainly added up; its type is internal
  */
 public record OverviewColumns(
-        Optional<String> time, List<String> sums, Optional<String> category, Summaries summaries) {
+        @Harmless Optional<String> time,
+        @Harmless List<String> sums,
+        @Harmless Optional<String> category,
+        Summaries summaries) {
 
     /** Rows are only counted, by their arrival. */
     public static final OverviewColumns NONE = new OverviewColumns(Optional.empty(), List.of(), Optional.empty());

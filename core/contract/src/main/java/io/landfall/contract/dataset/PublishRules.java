@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.closing.Harmless;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -24,12 +25,12 @@ public record PublishRules(
         Optional<Duration> last,
         int every,
         Optional<SameKey> sameKey,
-        List<Kind> files,
-        Optional<String> month,
-        Optional<KeyTable> cassandra,
-        boolean exactCsv,
-        boolean titles,
-        boolean widen) {
+        @Harmless List<Kind> files,
+        @Harmless Optional<String> month,
+        @Harmless Optional<KeyTable> cassandra,
+        @Harmless boolean exactCsv,
+        @Harmless boolean titles,
+        @Harmless boolean widen) {
     /** All rows are in PostgreSQL. */
     public static final PublishRules DEFAULT = new PublishRules(
             true, Optional.empty(), 1, Optional.empty(), List.of(), Optional.empty(), Optional.empty());

@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.closing.Harmless;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.title.TitleCell;
 import java.util.List;
@@ -9,39 +10,17 @@ import java.util.Optional;
 /**
  * How far a file may differ from what its contract declares.
  *
- * @param open topics on which the declaration is only an assumption ({@code landfall.open}), such as {@code date-order}
- * @param aliases other headers, by the name of the column ({@code landfall.aliases})
- * @param nullWords words for a missing value, by the name of the column ({@code landfall.nullWords})
- * @param percents scales, by the name of the column ({@code landfall.percent})
  * @param fromSheet the columns whose value is in the name of the sheet ({@code landfall.fromSheet})
  * @param unpivot how a cross table becomes rows ({@code landfall.unpivot})
- * @param ignoredColumns headers that are left out without a remark ({@code landfall.ignoredColumns})
- * @param inboxNames names by which files outside of all datasets come here ({@code landfall.inboxNames})
  * @param replacements other texts for cells, of which the first that fits is used ({@code landfall.replace})
- * @param titleUnit the unit that the lines above the header name ({@code landfall.titleUnit})
- * @param fromGroup the level of groups, from 1, whose names a column holds, by its name ({@code landfall.fromGroup})
- * @param fromTitle where the value of a column stands above the header, by its name ({@code landfall.fromTitle})
- * @param marks what people said about the layout ({@code landfall.marks})
- * @param oddValues what a value of another type does where no date, key or total depends on it ({@code landfall.oddValues})
- * @param signs where amounts take their sign from, by the name of their column ({@code landfall.sign})
+ * @param keys the values of all {@link ContractKeys}. A new key needs no component and no method here
  */
 public record ReadingRules(
         Mode mode,
-        List<String> open,
-        Map<String, List<String>> aliases,
-        Map<String, List<String>> nullWords,
-        Map<String, Percent> percents,
         List<String> fromSheet,
-        Optional<Unpivot> unpivot,
-        List<String> ignoredColumns,
-        List<String> inboxNames,
-        List<Replacement> replacements,
-        Optional<String> titleUnit,
-        Map<String, Integer> fromGroup,
-        Map<String, TitleCell> fromTitle,
-        List<Mark> marks,
-        OddValues oddValues,
-        Map<String, SignRule> signs) {
+        @Harmless Optional<Unpivot> unpivot,
+        @Harmless List<Replacement> replacements,
+        KeyValues keys) {
     /** The property of {@link #oddValues()}. */
     public static final String ODD_VALUES = "landfall.oddValues";
 
@@ -52,31 +31,12 @@ public record ReadingRules(
     public static final String FROM_GROUP = "landfall.fromGroup";
 
     /** Only what is declared. */
-    public static final ReadingRules STRICT = new ReadingRules(
-            Mode.STRICT,
-            List.of(),
-            Map.of(),
-            Map.of(),
-            Map.of(),
-            List.of(),
-            Optional.empty(),
-            List.of(),
-            List.of(),
-            List.of());
+    public static final ReadingRules STRICT =
+            new ReadingRules(Mode.STRICT, List.of(), Optional.empty(), List.of(), KeyValues.NONE);
 
     public ReadingRules {
-        open = List.copyOf(open);
-        ignoredColumns = List.copyOf(ignoredColumns);
-        inboxNames = List.copyOf(inboxNames);
-        aliases = Map.copyOf(aliases);
-        nullWords = Map.copyOf(nullWords);
-        percents = Map.copyOf(percents);
         fromSheet = List.copyOf(fromSheet);
-        fromGroup = Map.copyOf(fromGroup);
-        fromTitle = Map.copyOf(fromTitle);
-        marks = List.copyOf(marks);
         replacements = List.copyOf(replacements);
-        signs = Map.copyOf(signs);
     }
 
     /** With only the rules of release 1.3. */
@@ -98,21 +58,21 @@ public record ReadingRules(
             OddValues oddValues) {
         this(
                 mode,
-                open,
-                aliases,
-                nullWords,
-                percents,
                 fromSheet,
                 unpivot,
-                ignoredColumns,
-                inboxNames,
                 replacements,
-                titleUnit,
-                fromGroup,
-                fromTitle,
-                marks,
-                oddValues,
-                Map.of());
+                KeyValues.NONE
+                        .with(ContractKeys.OPEN, List.copyOf(open))
+                        .with(ContractKeys.ALIASES, Map.copyOf(aliases))
+                        .with(ContractKeys.NULL_WORDS, Map.copyOf(nullWords))
+                        .with(ContractKeys.PERCENT, Map.copyOf(percents))
+                        .with(ContractKeys.IGNORED_COLUMNS, List.copyOf(ignoredColumns))
+                        .with(ContractKeys.INBOX_NAMES, List.copyOf(inboxNames))
+                        .with(ContractKeys.TITLE_UNIT, titleUnit)
+                        .with(ContractKeys.FROM_GROUP, Map.copyOf(fromGroup))
+                        .with(ContractKeys.FROM_TITLE, Map.copyOf(fromTitle))
+                        .with(ContractKeys.MARKS, List.copyOf(marks))
+                        .with(ContractKeys.ODD_VALUES, oddValues));
     }
 
     /** With only the rules of release 1.2. */
@@ -178,6 +138,50 @@ public record ReadingRules(
                 List.of());
     }
 
+    public List<String> open() {
+        return keys.get(ContractKeys.OPEN);
+    }
+
+    public Map<String, List<String>> aliases() {
+        return keys.get(ContractKeys.ALIASES);
+    }
+
+    public Map<String, List<String>> nullWords() {
+        return keys.get(ContractKeys.NULL_WORDS);
+    }
+
+    public Map<String, Percent> percents() {
+        return keys.get(ContractKeys.PERCENT);
+    }
+
+    public List<String> ignoredColumns() {
+        return keys.get(ContractKeys.IGNORED_COLUMNS);
+    }
+
+    public List<String> inboxNames() {
+        return keys.get(ContractKeys.INBOX_NAMES);
+    }
+
+    public Optional<String> titleUnit() {
+        return keys.get(ContractKeys.TITLE_UNIT);
+    }
+
+    public Map<String, Integer> fromGroup() {
+        return keys.get(ContractKeys.FROM_GROUP);
+    }
+
+    public Map<String, TitleCell> fromTitle() {
+        return keys.get(ContractKeys.FROM_TITLE);
+    }
+
+    public List<Mark> marks() {
+        return keys.get(ContractKeys.MARKS);
+    }
+
+    public OddValues oddValues() {
+        return keys.get(ContractKeys.ODD_VALUES);
+    }
+
     /**
      * Each field whose header is a period gives a row of its own.
      *
@@ -214,7 +218,7 @@ public record ReadingRules(
 
     /** Whether a column stores 0.97 where its files show 97 %. */
     public boolean isFraction(String column) {
-        return percents.get(column) == Percent.FRACTION;
+        return percents().get(column) == Percent.FRACTION;
     }
 
     /** What {@code 12 %} is stored as. */
@@ -227,11 +231,11 @@ public record ReadingRules(
 
     /** The other headers of a column. */
     public List<String> aliasesOf(Column column) {
-        return aliases.getOrDefault(column.name(), List.of());
+        return aliases().getOrDefault(column.name(), List.of());
     }
 
     /** The words for a missing value that only this column has. */
     public List<String> nullWordsOf(Column column) {
-        return nullWords.getOrDefault(column.name(), List.of());
+        return nullWords().getOrDefault(column.name(), List.of());
     }
 }

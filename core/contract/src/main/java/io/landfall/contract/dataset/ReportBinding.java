@@ -1,5 +1,6 @@
 package io.landfall.contract.dataset;
 
+import io.landfall.contract.internal.closing.Harmless;
 import io.landfall.contract.schedule.Schedule;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +22,10 @@ public record ReportBinding(
         String form,
         Map<String, String> columns,
         Map<String, String> options,
-        When when,
+        @Harmless When when,
         Optional<String> period,
-        Optional<String> language,
-        ReportNames names) {
+        @Harmless Optional<String> language,
+        @Harmless ReportNames names) {
     /** The form that drafted contracts name for a table. */
     public static final String TABLE_FORM = "table-totals";
 

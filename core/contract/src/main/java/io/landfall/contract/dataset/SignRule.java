@@ -1,7 +1,10 @@
 package io.landfall.contract.dataset;
 
 import io.landfall.contract.internal.words.WordLists;
+import io.landfall.contract.message.Message;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Takes the sign of an amount from a word in another column of its row ({@code landfall.sign}).
@@ -18,6 +21,38 @@ public record SignRule(String column, List<String> negative, List<String> positi
     public SignRule {
         negative = List.copyOf(negative);
         positive = List.copyOf(positive);
+    }
+
+    static SignRule parse(KeyEntry entry) {
+        SignRule rule = new SignRule(
+                entry.member("column").value().asText().toLowerCase(Locale.ROOT),
+                entry.member("negative").texts(),
+                entry.member("positive").texts(),
+                entry.member("reversals").value().asBoolean());
+        if (!entry.value().isObject()) {
+            return rule;
+        }
+        entry.require(
+                entry.column().type().isNumber() && !entry.column().isComputed(),
+                "is for a column of numbers that is read from the files");
+        boolean hasSide = entry.columns().stream()
+                .anyMatch(side -> side.name().equals(rule.column)
+                        && side.type() instanceof ColumnType.Text
+                        && !side.isComputed());
+        entry.member("column").require(hasSide, "must name a column of the type string that is read from the files");
+        for (String word : rule.positive) {
+            entry.member("positive")
+                    .require(rule.signOf(word) >= 0, MessageExcerpt.quoted(word) + " is negative too; keep one");
+        }
+        return rule;
+    }
+
+    static Message inWords(DatasetContract contract, String amount) {
+        SignRule rule = Objects.requireNonNull(contract.get(ContractKeys.SIGN).get(amount));
+        return Message.of("edit.sign")
+                .with("column", contract.titleOf(rule.column))
+                .with("negative", rule.negative)
+                .with("positive", rule.positive);
     }
 
     /** -1 or 1 for a word of the lists, and 0 for any other text. */

@@ -1,72 +1,102 @@
 package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.landfall.contract.dataset.ContractKey;
+import io.landfall.contract.dataset.ContractKeys;
+import io.landfall.contract.message.Message;
 import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What an {@link Edit} can set. Edits are applied in this order, since later attributes depend on earlier ones. */
+@SuppressWarnings("ImmutableEnumChecker") // messages and declared keys do not change
 public enum Attribute {
     /** Of a column in its files. The column is added if it is new, and dropped if the header is empty. */
-    HEADER,
+    HEADER(Message.of("edit.label.header")),
     /** Of a column or the dataset, for people. */
-    TITLE,
+    TITLE(Message.of("edit.label.title")),
     /** A logical type, or {@code decimal(p,s)}. */
-    TYPE,
-    FORMAT,
+    TYPE(Message.of("edit.label.type")),
+    FORMAT(Message.of("edit.label.format")),
     /** Of a timestamp: where it has its day and month. */
-    ZONE,
-    REQUIRED,
-    MINIMUM,
-    MAXIMUM,
-    ALLOWED,
-    ALIASES,
-    REPLACEMENTS,
-    FROM_SENDER,
+    ZONE(Message.of("edit.label.zone")),
+    REQUIRED(Message.of("edit.label.required")),
+    MINIMUM(Message.of("edit.label.minimum")),
+    MAXIMUM(Message.of("edit.label.maximum")),
+    ALLOWED(Message.of("edit.label.allowed")),
+    ALIASES(ContractKeys.ALIASES),
+    REPLACEMENTS(Message.of("edit.label.replacements")),
+    FROM_SENDER(Message.of("edit.label.from-sender")),
     /** Where the value stands above the header. */
-    FROM_TITLE,
+    FROM_TITLE(ContractKeys.FROM_TITLE),
     /** The level of the groups whose names it holds. */
-    FROM_GROUP,
-    UNIT,
+    FROM_GROUP(ContractKeys.FROM_GROUP),
+    UNIT(Message.of("formula.label.unit")),
     /** It makes the column a computed one. */
-    FORMULA,
+    FORMULA(Message.of("formula.label.formula")),
     /** It makes the column the one that names the phases of a run. */
-    PHASES,
-    SPIKES,
+    PHASES(Message.of("formula.label.phases")),
+    SPIKES(Message.of("formula.label.spikes")),
     /** The column that says debit or credit, and its words. */
-    SIGN,
+    SIGN(ContractKeys.SIGN),
     /** This and all that follow belong to the dataset. */
-    KEY,
-    SAME_KEY,
-    DELIVERY,
-    MONTH,
+    KEY(Message.of("edit.label.key")),
+    SAME_KEY(Message.of("edit.label.same-key")),
+    DELIVERY(Message.of("edit.label.delivery")),
+    MONTH(Message.of("edit.label.month")),
     /** The columns that are added up. An empty list means none; an empty text has them guessed. */
-    SUMS,
-    CATEGORY,
+    SUMS(Message.of("edit.label.sums")),
+    CATEGORY(Message.of("edit.label.category")),
     /** {@code time} with {@code date} or {@code unit}, or else {@code rate}. Without a value the dataset is a table. */
-    RECORDING,
+    RECORDING(Message.of("run.label")),
     /** The columns that the reports of a recording show. */
-    CHANNELS,
-    REPORT_LANGUAGE,
-    UNUSUAL,
-    SENDERS,
-    EXPECTED,
-    IGNORED_COLUMNS,
-    INBOX_NAMES,
+    CHANNELS(Message.of("run.channels")),
+    REPORT_LANGUAGE(Message.of("edit.label.report-language")),
+    UNUSUAL(Message.of("edit.label.unusual")),
+    SENDERS(Message.of("edit.label.senders")),
+    EXPECTED(Message.of("edit.label.expected")),
+    IGNORED_COLUMNS(ContractKeys.IGNORED_COLUMNS),
+    INBOX_NAMES(ContractKeys.INBOX_NAMES),
     /** The whole list; a proposal is drafted again with it. */
-    MARKS,
+    MARKS(ContractKeys.MARKS),
     /** How files relate. It removes {@link #SAME_KEY} and {@link #DELIVERY}, and each of them removes it. */
-    SERIES,
+    SERIES(Message.of("series.label")),
     /** The columns that name the lines of a fixed form, and these lines. */
-    FIXED_FORM,
+    FIXED_FORM(Message.of("lines.label")),
     /** The whole list. */
-    RULES,
+    RULES(Message.of("formula.label.rules")),
     /** The whole list. */
-    LIMITS,
+    LIMITS(Message.of("formula.label.limits")),
     /** The numbers of which each sender's first time counts. */
-    FIRST,
+    FIRST(Message.of("lines.first-columns")),
     /** The numbers of which each sender's last time counts. */
-    LAST,
+    LAST(Message.of("lines.last-columns")),
     /** The whole list. */
-    FIGURES;
+    FIGURES(Message.of("figure.label"));
+
+    private final Message label;
+    private final @Nullable ContractKey<?> key;
+
+    /** One with its own cases in {@link Attributes}, {@link Edits} and {@link EditWords}. */
+    Attribute(Message label) {
+        this.label = label;
+        this.key = null;
+    }
+
+    /** One that is read, set and worded as its key declares. It may stand anywhere in the list. */
+    Attribute(ContractKey<?> key) {
+        this.label = key.label();
+        this.key = key;
+    }
+
+    /** Its declaration, if it has one. */
+    public Optional<ContractKey<?>> key() {
+        return Optional.ofNullable(key);
+    }
+
+    Message label() {
+        return label;
+    }
 
     /** Its name in commands. */
     @JsonValue
@@ -75,7 +105,7 @@ public enum Attribute {
     }
 
     boolean isOfColumn() {
-        return compareTo(KEY) < 0;
+        return key == null ? compareTo(KEY) < 0 : key.isOfColumn();
     }
 
     boolean isOfDataset() {

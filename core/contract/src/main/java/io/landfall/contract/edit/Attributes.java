@@ -7,12 +7,8 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
-import io.landfall.contract.dataset.ReadingRules;
-import io.landfall.contract.dataset.SignRule;
-import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.FixedForm;
-import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.schedule.DeliveryRules;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -64,14 +60,9 @@ public final class Attributes {
             case MINIMUM -> limit(column.orElseThrow(), column.orElseThrow().minimum(), option);
             case MAXIMUM -> limit(column.orElseThrow(), column.orElseThrow().maximum(), option);
             case ALLOWED -> column.orElseThrow().allowed();
-            case ALIASES -> editor.property(owner, ContractEditor.ALIASES);
             case FROM_SENDER -> editor.property(owner, ColumnEdits.FROM_SENDER).asBoolean();
-            case FROM_TITLE -> editor.property(owner, TitleCell.PROPERTY);
-            case FROM_GROUP -> editor.property(owner, ReadingRules.FROM_GROUP);
             case UNIT, FORMULA, PHASES, SPIKES, RULES, LIMITS, FIGURES ->
                 editor.property(owner, FormulaEdits.property(attribute));
-            case SIGN -> editor.property(owner, SignRule.PROPERTY);
-            case MARKS -> editor.property(owner, Mark.PROPERTY);
             case REPLACEMENTS -> editor.property(owner, ColumnEdits.REPLACE);
             case KEY ->
                 editor.columns()
@@ -93,8 +84,7 @@ public final class Attributes {
             case SENDERS -> editor.property(owner, DatasetEdits.SENDERS);
             case EXPECTED ->
                 contract.arrival().deliveries().map(Attributes::expected).orElse(Map.of());
-            case IGNORED_COLUMNS -> editor.property(owner, DatasetEdits.IGNORED);
-            case INBOX_NAMES -> editor.property(owner, DatasetEdits.INBOX_NAMES);
+            default -> editor.property(owner, attribute.key().orElseThrow().property());
         };
     }
 

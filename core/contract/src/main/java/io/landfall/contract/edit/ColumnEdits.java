@@ -2,7 +2,7 @@ package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.landfall.contract.dataset.ReadingRules;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.internal.columns.OpenTypes;
 import io.landfall.contract.internal.title.TitleCell;
@@ -21,6 +21,7 @@ final class ColumnEdits {
     static final String REPLACE = "landfall.replace";
     static final String OPTIONS = "logicalTypeOptions";
     static final String ZONE = "defaultTimezone";
+    static final String NUMBER = "-?(\\d{1,20}|\\d{0,20}\\.\\d{1,18})([eE][-+]?\\d\\d?)?";
     private static final String QUALITY = "quality";
     private static final String ENUM = "enum";
 
@@ -160,7 +161,7 @@ final class ColumnEdits {
         }
         if (edit.text().isEmpty() || !isOfType(column, "integer|number")) {
             option(column, edit.set().word(), edit.text());
-        } else if (edit.text().matches("-?(\\d{1,20}|\\d{0,20}\\.\\d{1,18})([eE][-+]?\\d\\d?)?")) {
+        } else if (edit.text().matches(NUMBER)) {
             option(column, edit.set().word(), new BigDecimal(edit.text()));
         } else {
             throw new InvalidEditException(
@@ -247,8 +248,9 @@ final class ColumnEdits {
             }
             if (!editor.property(column, FROM_SENDER).asBoolean()
                     && !FormulaEdits.isComputed(editor, column)
-                    && editor.property(column, TitleCell.PROPERTY).isMissingNode()
-                    && editor.property(column, ReadingRules.FROM_GROUP).isMissingNode()) {
+                    && ContractKeys.SOURCES.stream()
+                            .allMatch(key ->
+                                    editor.property(column, key.property()).isMissingNode())) {
                 headers(column).forEach(header -> editor.addItem(editor.root(), DatasetEdits.IGNORED, header));
             }
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /** The document of a valid contract as a tree that can be changed. Its comments, its form and the SQL beside it stay. */
 public final class ContractEditor {
-    static final String ALIASES = "landfall.aliases";
+    static final String ALIASES = ContractKeys.ALIASES.property();
     static final String CUSTOM = "customProperties";
     private static final String FILE_PATTERN = "landfall.filePattern";
     private static final Pattern SECTION = Pattern.compile("\n--- # (sql|table \\w+)\n");

@@ -3,6 +3,7 @@ package io.landfall.contract.edit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.mark.Mark;
@@ -19,8 +20,7 @@ final class DatasetEdits {
     static final String DELIVERY = "landfall.delivery";
     static final String UNUSUAL = "landfall.unusual";
     static final String SENDERS = "landfall.senders";
-    static final String IGNORED = "landfall.ignoredColumns";
-    static final String INBOX_NAMES = "landfall.inboxNames";
+    static final String IGNORED = ContractKeys.IGNORED_COLUMNS.property();
     static final String PUBLISH = "landfall.publish";
     static final String REPORT = "landfall.report";
     static final String OVERVIEW = "landfall.overview";

@@ -1,8 +1,8 @@
 package io.landfall.contract.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.dataset.ContractKey;
 import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.internal.formula.Evaluation;
 import io.landfall.contract.internal.formula.FormulaWords;
 import io.landfall.contract.internal.mark.Mark;
@@ -45,60 +45,7 @@ public final class EditWords {
 
     /** What people call an attribute. */
     public static Message label(Attribute attribute) {
-        return switch (attribute) {
-            case HEADER -> Message.of("edit.label.header");
-            case TITLE -> Message.of("edit.label.title");
-            case TYPE -> Message.of("edit.label.type");
-            case FORMAT -> Message.of("edit.label.format");
-            case ZONE -> Message.of("edit.label.zone");
-            case REQUIRED -> Message.of("edit.label.required");
-            case MINIMUM -> Message.of("edit.label.minimum");
-            case MAXIMUM -> Message.of("edit.label.maximum");
-            case ALLOWED -> Message.of("edit.label.allowed");
-            case ALIASES -> Message.of("edit.label.aliases");
-            case FROM_SENDER -> Message.of("edit.label.from-sender");
-            case FROM_TITLE -> Message.of("title.label");
-            case FROM_GROUP -> Message.of("mark.group-label");
-            case SIGN -> Message.of("edit.label.sign");
-            case UNIT -> Message.of("formula.label.unit");
-            case FORMULA -> Message.of("formula.label.formula");
-            case PHASES -> Message.of("formula.label.phases");
-            case SPIKES -> Message.of("formula.label.spikes");
-            case RULES -> Message.of("formula.label.rules");
-            case LIMITS -> Message.of("formula.label.limits");
-            case FIGURES -> Message.of("figure.label");
-            case MARKS -> Message.of("mark.label");
-            case REPLACEMENTS -> Message.of("edit.label.replacements");
-            case KEY -> Message.of("edit.label.key");
-            case SAME_KEY -> Message.of("edit.label.same-key");
-            case SERIES -> Message.of("series.label");
-            case FIXED_FORM -> Message.of("lines.label");
-            case DELIVERY -> Message.of("edit.label.delivery");
-            case MONTH -> Message.of("edit.label.month");
-            case FIRST -> Message.of("lines.first-columns");
-            case LAST -> Message.of("lines.last-columns");
-            case SUMS -> Message.of("edit.label.sums");
-            case CATEGORY -> Message.of("edit.label.category");
-            case RECORDING -> Message.of("run.label");
-            case CHANNELS -> Message.of("run.channels");
-            case REPORT_LANGUAGE -> Message.of("edit.label.report-language");
-            case UNUSUAL -> Message.of("edit.label.unusual");
-            case SENDERS -> Message.of("edit.label.senders");
-            case EXPECTED -> Message.of("edit.label.expected");
-            case IGNORED_COLUMNS -> Message.of("edit.label.ignored-columns");
-            case INBOX_NAMES -> Message.of("edit.label.inbox-names");
-        };
-    }
-
-    /** Where a column takes its sign from; no text if it has its own. */
-    public static Message sign(DatasetContract contract, String column) {
-        SignRule rule = contract.reading().signs().get(column);
-        return rule == null
-                ? Message.NONE
-                : Message.of("edit.sign")
-                        .with("column", contract.titleOf(rule.column()))
-                        .with("negative", rule.negative())
-                        .with("positive", rule.positive());
+        return attribute.label();
     }
 
     /** The value of an attribute in a contract. */
@@ -109,14 +56,12 @@ public final class EditWords {
         JsonNode value = edit.to();
         Evaluation evaluation = contract.contract().evaluation();
         return switch (edit.set()) {
-            case HEADER, TITLE, FORMAT, ZONE, ALLOWED, ALIASES, IGNORED_COLUMNS, INBOX_NAMES ->
-                Phrases.first(edit.texts(), MAX_NAMED);
+            case HEADER, TITLE, FORMAT, ZONE, ALLOWED -> Phrases.first(edit.texts(), MAX_NAMED);
             case MINIMUM, MAXIMUM -> Message.of("edit.limit").with("limit", edit.text());
             case REPLACEMENTS ->
                 Phrases.first(value.valueStream().map(EditWords::replacement).toList(), MAX_NAMED);
             case FROM_TITLE -> Message.text(TitleCell.of(value).shown());
-            case FROM_GROUP, UNIT -> Message.text(edit.text());
-            case SIGN -> sign(contract.contract(), edit.column());
+            case UNIT -> Message.text(edit.text());
             case FORMULA -> FormulaWords.written("", edit.text());
             case PHASES ->
                 evaluation.phasesOf(edit.column()).map(FormulaWords::of).orElse(Message.NONE);
@@ -164,7 +109,17 @@ public final class EditWords {
                         .with("days", value.path("days").asInt())
                         .with("time", value.path("time").asText())
                         .with("zone", value.path("zone").asText());
+            default -> declared(edit.set().key().orElseThrow(), edit, contract.contract());
         };
+    }
+
+    private static Message declared(ContractKey<?> key, Edit edit, DatasetContract contract) {
+        return key.words(contract, edit.column()).orElseGet(() -> switch (key.field()) {
+            case NONE, TEXT, NUMBER -> Message.text(edit.to().asText().strip());
+            case SWITCH -> Message.of("edit.yes");
+            case CHOICE -> choice(edit.text());
+            case LINES -> Phrases.first(edit.texts(), MAX_NAMED);
+        });
     }
 
     /** An item of {@link Attribute#REPLACEMENTS}. */

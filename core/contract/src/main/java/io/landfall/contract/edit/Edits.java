@@ -1,10 +1,12 @@
 package io.landfall.contract.edit;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.landfall.contract.dataset.ContractKey;
 import io.landfall.contract.dataset.ContractProblem;
 import io.landfall.contract.dataset.InvalidContractException;
-import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -47,7 +49,6 @@ public final class Edits {
                 case FROM_SENDER ->
                     editor.setProperty(editor.column(edit.column()), ColumnEdits.FROM_SENDER, edit.isOn() ? true : "");
                 case FROM_TITLE -> columns.fromTitle(edit);
-                case FROM_GROUP -> editor.setProperty(editor.column(edit.column()), ReadingRules.FROM_GROUP, edit.to());
                 case UNIT, FORMULA, PHASES, SPIKES, RULES, LIMITS, FIGURES -> formulas.set(edit);
                 case SIGN -> columns.sign(edit);
                 case MARKS -> dataset.marks(edit);
@@ -65,8 +66,7 @@ public final class Edits {
                 case SERIES -> series.set(edit);
                 case FIXED_FORM -> dataset.fixedForm(edit);
                 case EXPECTED -> dataset.expected(edit);
-                case IGNORED_COLUMNS -> editor.setProperty(editor.root(), DatasetEdits.IGNORED, edit.texts());
-                case INBOX_NAMES -> editor.setProperty(editor.root(), DatasetEdits.INBOX_NAMES, edit.texts());
+                default -> setDeclared(edit.set().key().orElseThrow(), edit, editor);
             }
         }
         columns.finish();
@@ -86,6 +86,18 @@ public final class Edits {
                                             .toList(),
                                     3)));
         }
+    }
+
+    private static void setDeclared(ContractKey<?> key, Edit edit, ContractEditor editor) {
+        ObjectNode owner = key.isOfColumn() ? editor.column(edit.column()) : editor.root();
+        Object value = switch (key.field()) {
+            case NONE -> edit.to();
+            case TEXT, CHOICE -> edit.text();
+            case NUMBER -> edit.text().matches(ColumnEdits.NUMBER) ? new BigDecimal(edit.text()) : edit.text();
+            case SWITCH -> edit.isOn() ? true : "";
+            case LINES -> edit.texts();
+        };
+        editor.setProperty(owner, key.property(), value);
     }
 
     /** People don't see the document, so a column's title stands for line and path. */

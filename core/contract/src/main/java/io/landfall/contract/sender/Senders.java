@@ -1,5 +1,6 @@
 package io.landfall.contract.sender;
 
+import io.landfall.contract.internal.closing.Harmless;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.Glob;
 import java.util.Comparator;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
  * @param all in the order of the contract
  * @param columns the columns whose value is the sender's name ({@code landfall.fromSender})
  */
-public record Senders(List<Sender> all, List<String> columns) {
+public record Senders(@Harmless List<Sender> all, List<String> columns) {
 
     /** Of a contract that names none. */
     public static final Senders NONE = new Senders(List.of(), List.of());

@@ -9,6 +9,8 @@ import io.landfall.contract.dataset.ColumnType.Decimal;
 import io.landfall.contract.dataset.ColumnType.Float64;
 import io.landfall.contract.dataset.ColumnType.Int64;
 import io.landfall.contract.dataset.Companion;
+import io.landfall.contract.dataset.ContractKey;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileRules;
 import io.landfall.contract.dataset.FileRules.EmptyFile;
@@ -20,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -65,7 +66,11 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
             if (successor == null) {
                 breaking.add(column.name() + " is gone");
             } else {
-                column(column, successor, !origin(column, old).equals(origin(successor, now)));
+                column(
+                        column,
+                        successor,
+                        !origin(column, old).equals(origin(successor, now))
+                                || ContractKeys.SOURCES.stream().anyMatch(key -> key.differs(old, now, column.name())));
             }
         }
         for (Column column : now.columns()) {
@@ -77,7 +82,7 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
         }
     }
 
-    /** All that decides where the values of a column come from. */
+    /** What decides where the values of a column come from, besides {@link ContractKeys#SOURCES}. */
     private static List<Object> origin(Column column, DatasetContract contract) {
         ReadingRules reading = contract.reading();
         Optional<String> name = Optional.of(column.name());
@@ -89,8 +94,6 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
                         .filter(series -> series.dateColumn().equals(name))
                         .map(SeriesRules::date),
                 reading.fromSheet().contains(column.name()),
-                reading.fromGroup().getOrDefault(column.name(), 0),
-                Optional.ofNullable(reading.fromTitle().get(column.name())),
                 contract.senders().columns().contains(column.name()),
                 reading.unpivot().map(ReadingRules.Unpivot::period).equals(name),
                 reading.unpivot().map(ReadingRules.Unpivot::value).equals(name));
@@ -177,13 +180,17 @@ record ContractDifferences(List<String> breaking, List<String> compatible) {
                     .containsAll(old.reading().percents().entrySet());
             add(stricter || rescaled, "other headers or spellings are read");
         }
-        old.columns().stream()
-                .map(Column::name)
-                .filter(name -> now.indexOf(name) >= 0
-                        && !Objects.equals(
-                                old.reading().signs().get(name),
-                                now.reading().signs().get(name)))
-                .forEach(name -> breaking.add(name + " takes its sign in another way"));
+        for (ContractKey<?> key : ContractKeys.REPROCESSED) {
+            List<String> owners = key.isOfColumn()
+                    ? old.columns().stream()
+                            .map(Column::name)
+                            .filter(name -> now.indexOf(name) >= 0)
+                            .toList()
+                    : List.of("it");
+            owners.stream()
+                    .filter(name -> key.differs(old, now, name))
+                    .forEach(name -> breaking.add(name + " " + key.difference()));
+        }
         if (!old.preprocess().equals(now.preprocess())) {
             breaking.add("preprocessing is another one");
         }

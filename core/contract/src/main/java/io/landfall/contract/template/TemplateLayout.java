@@ -2,8 +2,10 @@ package io.landfall.contract.template;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.KeyValues;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.internal.title.TitleCell;
 import java.util.List;
@@ -61,6 +63,13 @@ public final class TemplateLayout {
                                 .toList()));
         List<String> open =
                 reading.open().stream().filter(topic -> !topic.equals("header")).toList();
+        Map<String, TitleCell> titles = fromTitle(contract).stream()
+                .collect(Collectors.toUnmodifiableMap(Column::name, column -> TitleCell.between(label(column), "")));
+        KeyValues keys = reading.keys()
+                .with(ContractKeys.OPEN, open)
+                .with(ContractKeys.ALIASES, Map.copyOf(aliases))
+                .with(ContractKeys.FROM_TITLE, titles)
+                .with(ContractKeys.MARKS, List.of());
         return new DatasetContract(
                 contract.dataset(),
                 contract.title(),
@@ -77,25 +86,7 @@ public final class TemplateLayout {
                 contract.preprocess(),
                 contract.sql(),
                 contract.report(),
-                new ReadingRules(
-                        reading.mode(),
-                        open,
-                        aliases,
-                        reading.nullWords(),
-                        reading.percents(),
-                        reading.fromSheet(),
-                        reading.unpivot(),
-                        reading.ignoredColumns(),
-                        reading.inboxNames(),
-                        reading.replacements(),
-                        reading.titleUnit(),
-                        reading.fromGroup(),
-                        fromTitle(contract).stream()
-                                .collect(
-                                        Collectors.toMap(Column::name, column -> TitleCell.between(label(column), ""))),
-                        List.of(),
-                        reading.oddValues(),
-                        reading.signs()),
+                new ReadingRules(reading.mode(), reading.fromSheet(), reading.unpivot(), reading.replacements(), keys),
                 contract.senders(),
                 contract.overview());
     }

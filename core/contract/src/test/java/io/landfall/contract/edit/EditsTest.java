@@ -3,6 +3,7 @@ package io.landfall.contract.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.message.Message;
@@ -93,8 +94,7 @@ class EditsTest {
                 .isEqualTo(shop());
         assertThat(new ContractEditor(edited(signed, "{'column':'pieces','set':'type','to':'string'}"))
                         .contract()
-                        .reading()
-                        .signs())
+                        .get(ContractKeys.SIGN))
                 .isEmpty();
         for (String edit : List.of("'header','to':''", "'type','to':'integer'")) {
             assertThatThrownBy(() -> edited(signed, "{'column':'item','set':" + edit + "}"))

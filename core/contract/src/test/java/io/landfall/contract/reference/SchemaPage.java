@@ -3,6 +3,7 @@ package io.landfall.contract.reference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.internal.runtime.Resources;
@@ -24,7 +25,7 @@ final class SchemaPage {
     private SchemaPage() {}
 
     static Markdown ofContracts() {
-        JsonNode schema = read("dataset-contract.schema.json");
+        JsonNode schema = ContractKeys.schema();
         SchemaPage keys = new SchemaPage();
         keys.linked.add(new SchemaKey("The contract", schema, false, schema));
         return keys.withLinkedSections();

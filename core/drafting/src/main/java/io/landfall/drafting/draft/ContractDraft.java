@@ -1,5 +1,6 @@
 package io.landfall.drafting.draft;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules;
 import io.landfall.contract.edit.Attribute;
@@ -148,7 +149,7 @@ public record ContractDraft(
             }
             TitleColumns.ofSender(contract).ifPresent(column -> edits.add(Edit.of("", Attribute.SENDERS, "")));
             contract.reading().fromTitle().keySet().forEach(column -> edits.add(Edit.of(column, Attribute.HEADER, "")));
-            contract.reading().signs().keySet().forEach(column -> edits.add(Edit.of(column, Attribute.SIGN, "")));
+            contract.get(ContractKeys.SIGN).keySet().forEach(column -> edits.add(Edit.of(column, Attribute.SIGN, "")));
             Edits.apply(edits, editor);
             editor.removeProperty(editor.root(), ReadingRules.TITLE_UNIT);
             editor.removeProperty(editor.root(), ReadingRules.ODD_VALUES);

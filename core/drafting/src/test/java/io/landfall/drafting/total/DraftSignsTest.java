@@ -2,6 +2,7 @@ package io.landfall.drafting.total;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.reading.layout.Reading;
 import java.io.IOException;
@@ -58,7 +59,7 @@ class DraftSignsTest {
             Balance,Dr/Cr            | 7.10,Dr 3.25,Cr 1.40,Cr
             """)
     void leavesSignedAmountsOtherWordsAndJournalsAsTheyAre(String headers, String rows) throws IOException {
-        assertThat(draft(text(headers, rows)).reading().signs()).isEmpty();
+        assertThat(draft(text(headers, rows)).get(ContractKeys.SIGN)).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.landfall.rows.stored;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.series.By;
@@ -105,7 +106,7 @@ public final class SummariseRows {
     /** Whether validation rejects the rows that repeat the key of these rules. */
     static boolean isKeyValidated(RelationRules rules) {
         return rules.contract().preprocess().isEmpty()
-                && rules.key().stream().noneMatch(rules.contract().reading().signs()::containsKey)
+                && rules.key().stream().noneMatch(rules.contract().get(ContractKeys.SIGN)::containsKey)
                 && rules.contract().fileRules().keys().contains(rules.key());
     }
 

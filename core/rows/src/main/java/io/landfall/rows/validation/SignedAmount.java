@@ -1,6 +1,7 @@
 package io.landfall.rows.validation;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.message.Message;
@@ -39,7 +40,7 @@ public final class SignedAmount {
 
     /** Those of a contract, in the order of its columns. */
     public static List<SignedAmount> of(DatasetContract contract) {
-        return contract.reading().signs().entrySet().stream()
+        return contract.get(ContractKeys.SIGN).entrySet().stream()
                 .map(each -> new SignedAmount(contract, each.getKey(), each.getValue()))
                 .sorted(Comparator.comparingInt(signed -> signed.amount))
                 .toList();

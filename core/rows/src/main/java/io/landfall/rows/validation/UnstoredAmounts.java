@@ -1,6 +1,7 @@
 package io.landfall.rows.validation;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.SignRule;
 import io.landfall.contract.reading.Table;
@@ -134,8 +135,8 @@ final class UnstoredAmounts {
     /** The sign that each row's amount would be stored with; 0 if that is unclear. */
     private static IntUnaryOperator signs(SliceBatch batch, int column) {
         DatasetContract contract = batch.context().contract();
-        SignRule rule =
-                contract.reading().signs().get(contract.columns().get(column).name());
+        SignRule rule = contract.get(ContractKeys.SIGN)
+                .get(contract.columns().get(column).name());
         if (rule == null) {
             return row -> 1;
         }

@@ -1,56 +1,20 @@
 package io.landfall.contract.internal.comparison;
 
-import io.landfall.contract.dataset.ArrivalRules;
-import io.landfall.contract.dataset.Column;
-import io.landfall.contract.dataset.DatasetContract;
-import io.landfall.contract.dataset.FileRules;
-import io.landfall.contract.dataset.KeepRules;
-import io.landfall.contract.dataset.OverviewColumns;
-import io.landfall.contract.dataset.PublishRules;
-import io.landfall.contract.dataset.ReadingRules;
-import io.landfall.contract.dataset.ReportBinding;
-import io.landfall.contract.internal.summary.FixedForm;
-import io.landfall.contract.internal.summary.Summaries;
-import io.landfall.contract.sender.Senders;
+import io.landfall.contract.dataset.ContractKey;
+import io.landfall.contract.dataset.ContractKeys;
+import io.landfall.contract.dataset.KeyValues;
+import io.landfall.contract.internal.closing.Harmless;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * The parts of a contract that are known to leave closed periods alone. Any other is held, also one that a later release adds.
- * Most act only when a file is read, which is a change of its own. {@link ClosedRules} looks closer at columns, senders and totals.
+ * Compares contracts without the parts that are known to leave closed periods alone: components that are {@link Harmless}, and keys
+ * that keep rows. Most act only when a file is read, which is a change of its own. {@link ClosedRules} looks closer at columns, senders and totals.
  */
 final class HarmlessSettings {
-    /** The names of record components. */
-    private static final Map<Class<?>, Set<String>> HARMLESS = Map.ofEntries(
-            of(DatasetContract.class, "title version sha256 format place csv columns preprocess sql"),
-            of(
-                    ArrivalRules.class,
-                    "include exclude checksum companions companionWait after deliveries largestFile source folder"),
-            of(KeepRules.class, "rawCopies rejects bytes"),
-            of(PublishRules.class, "files month cassandra exactCsv titles widen"),
-            of(FileRules.class, "unexpected minRows maxRows rejected empty unusual"),
-            of(
-                    ReadingRules.class,
-                    "open aliases nullWords percents unpivot ignoredColumns inboxNames replacements titleUnit fromTitle marks"
-                            + " oddValues signs"),
-            of(Senders.class, "all"),
-            of(OverviewColumns.class, "time sums category"),
-            of(Summaries.class, "first last means per figures"),
-            of(FixedForm.class, "lines"),
-            of(ReportBinding.class, "when language names"),
-            of(
-                    Column.class,
-                    "source type required pattern minimum maximum allowed unit title presence position minimumFrom maximumFrom"));
-
     private HarmlessSettings() {}
-
-    private static Map.Entry<Class<?>, Set<String>> of(Class<?> type, String names) {
-        return Map.entry(type, Set.of(names.split(" ", -1)));
-    }
 
     /** The paths of all other parts that differ, such as {@code .arrival.keep}. */
     static List<String> otherDifferences(Object old, Object now) {
@@ -63,18 +27,33 @@ final class HarmlessSettings {
                 && other.isPresent()) {
             return otherDifferences(one.get(), other.get());
         }
-        Set<String> harmless = HARMLESS.get(old.getClass());
-        if (harmless == null) {
+        if (old instanceof KeyValues one && now instanceof KeyValues other) {
+            return ContractKeys.where(key -> isHeld(key) && !one.get(key).equals(other.get(key))).stream()
+                    .map(key -> "." + key.property())
+                    .toList();
+        }
+        List<RecordComponent> parts =
+                old instanceof Record ? List.of(old.getClass().getRecordComponents()) : List.of();
+        if (parts.stream().noneMatch(part -> part.isAnnotationPresent(Harmless.class))) {
             return List.of("");
         }
         List<String> paths = new ArrayList<>();
-        for (RecordComponent part : old.getClass().getRecordComponents()) {
-            if (!harmless.contains(part.getName())) {
+        for (RecordComponent part : parts) {
+            if (!part.isAnnotationPresent(Harmless.class)) {
                 otherDifferences(value(part, old), value(part, now))
                         .forEach(path -> paths.add("." + part.getName() + path));
             }
         }
         return paths;
+    }
+
+    /** If a key of a column needs reprocessing, {@link ClosedRules} holds it for the columns that have stored rows. */
+    private static boolean isHeld(ContractKey<?> key) {
+        return switch (key.onChange()) {
+            case KEEP_ROWS -> false;
+            case HOLD_IF_CLOSED -> true;
+            case REPROCESS -> !key.isOfColumn();
+        };
     }
 
     private static Object value(RecordComponent part, Object whole) {

@@ -2,6 +2,7 @@ package io.landfall.contract.internal.comparison;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
@@ -20,7 +21,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -131,6 +131,9 @@ public final class OlderContracts {
 
     private static boolean hasOtherDefinition(DatasetContract older, DatasetContract today, String column) {
         return hasOtherScale(older, today, column)
+                || (older.indexOf(column) >= 0
+                        && ContractKeys.REPROCESSED.stream()
+                                .anyMatch(key -> key.isOfColumn() && key.differs(older, today, column)))
                 || !formula(older, column).equals(formula(today, column))
                 || !older.evaluation()
                         .definitionOf(column)
@@ -140,9 +143,7 @@ public final class OlderContracts {
     private static boolean hasOtherScale(DatasetContract older, DatasetContract today, String column) {
         return older.indexOf(column) >= 0
                 && !(scale(older, column).equals(scale(today, column))
-                        && Objects.equals(
-                                older.reading().signs().get(column),
-                                today.reading().signs().get(column)));
+                        && !ContractKeys.SIGN.differs(older, today, column));
     }
 
     private static List<BigDecimal> scale(DatasetContract contract, String column) {

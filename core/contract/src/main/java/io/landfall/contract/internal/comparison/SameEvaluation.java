@@ -1,6 +1,7 @@
 package io.landfall.contract.internal.comparison;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.recording.Recording;
 import java.util.List;
@@ -15,7 +16,8 @@ final class SameEvaluation {
         Map<String, Column> before = older.columns().stream().collect(Collectors.toMap(Column::name, column -> column));
         return hasSameSql(older, today)
                 && older.preprocess().equals(today.preprocess())
-                && older.reading().signs().equals(today.reading().signs())
+                && ContractKeys.REPROCESSED.stream()
+                        .allMatch(key -> older.get(key).equals(today.get(key)))
                 && today.columns().stream()
                         .allMatch(column -> rules(column).equals(rules(before.getOrDefault(column.name(), column))));
     }

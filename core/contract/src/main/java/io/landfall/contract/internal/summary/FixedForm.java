@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.summary;
 
+import io.landfall.contract.internal.closing.Harmless;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  */
 public record FixedForm(
         List<String> by,
-        List<String> lines,
+        @Harmless List<String> lines,
         List<String> first,
         List<String> last,
         List<String> unsummed,

@@ -1,5 +1,6 @@
 package io.landfall.contract.internal.summary;
 
+import io.landfall.contract.internal.closing.Harmless;
 import io.landfall.contract.internal.formula.NamedFigure;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +18,13 @@ import java.util.Optional;
  * @param figures those of {@code landfall.figures}
  */
 public record Summaries(
-        List<String> first,
-        List<String> last,
+        @Harmless List<String> first,
+        @Harmless List<String> last,
         List<String> yearToDate,
-        Map<String, String> means,
-        Map<String, List<String>> per,
+        @Harmless Map<String, String> means,
+        @Harmless Map<String, List<String>> per,
         Optional<FixedForm> form,
-        List<NamedFigure> figures) {
+        @Harmless List<NamedFigure> figures) {
 
     public static final Summaries NONE =
             new Summaries(List.of(), List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), List.of());

@@ -1,16 +1,12 @@
 package io.landfall.contract.internal.upgrade.dataset;
 
 import io.landfall.contract.dataset.ArrivalRules;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
-import io.landfall.contract.dataset.ReadingRules;
-import io.landfall.contract.dataset.SignRule;
-import io.landfall.contract.internal.columns.OpenTypes;
-import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.Summaries;
-import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -46,22 +42,8 @@ public final class NewProperties {
         if (contract.format() == FileFormat.BANK_EXCHANGE || contract.format() == FileFormat.LVM) {
             found.add("landfall.format (" + contract.format().title() + ")");
         }
-        contract.reading().titleUnit().ifPresent(unit -> found.add(ReadingRules.TITLE_UNIT));
-        if (OpenTypes.keepsRows(contract)) {
-            found.add(ReadingRules.ODD_VALUES);
-        }
-        if (!contract.reading().fromGroup().isEmpty()) {
-            found.add(ReadingRules.FROM_GROUP);
-        }
-        if (!contract.reading().signs().isEmpty()) {
-            found.add(SignRule.PROPERTY);
-        }
-        if (!contract.reading().fromTitle().isEmpty()) {
-            found.add(TitleCell.PROPERTY);
-        }
-        if (!contract.reading().marks().isEmpty()) {
-            found.add(Mark.PROPERTY);
-        }
+        ContractKeys.where(key -> !key.isInRelease11() && key.isSetIn(contract))
+                .forEach(key -> found.add(key.property()));
         if (!contract.evaluation().isEmpty()) {
             found.add("landfall.formula (phases, spikes, rules, limits)");
         }
