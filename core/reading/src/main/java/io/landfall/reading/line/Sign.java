@@ -3,8 +3,9 @@ package io.landfall.reading.line;
 import io.landfall.reading.sum.Clues;
 
 /**
- * The table of weights. Each sign of a line adds to the odds that it is a sum, a heading or a note rather than a row, as a power of
- * ten. No sign decides alone; to these the arithmetic adds {@link io.landfall.reading.sum.Sum#evidence()}.
+ * The table of weights: {@code SIGN(sum, heading, note)}, each added to the odds of that role against a row, as a power of ten.
+ * So a line with {@link #ANY} and {@link #TOTAL_WORD} has -3.7 + 5.5 as a sum, or 60 to 1. The arithmetic adds
+ * {@link io.landfall.reading.sum.Sum#evidence()}. The "names" of a line are the cells that say what it is about, such as date and item.
  */
 public enum Sign {
     /** Every line has it. What a note costs is in the {@link Grammar}. */
@@ -24,10 +25,10 @@ public enum Sign {
     STAND_IN(0, -2, -2),
     /** As many cells as a row. */
     FULL(0, -3, -3),
-    /** Most of the cells that say what a row is about. */
+    /** It has most of the names of a row. */
     NAMED(0, -1, -2.5),
     LACKS_NAMES(1.7, 0, 1),
-    /** It lacks only the first of these cells, as many lines do where a date is written once. */
+    /** It lacks only its first names, as many lines do where a date is written once. */
     CONTINUES(0.6, 0, -2),
     NO_NAME(1.5, 1.5, 0),
     /** At most two cells of many. */
@@ -56,7 +57,7 @@ public enum Sign {
     CALLED_TOTAL(0, 0, 0),
     /** It has a word of totals, and yet the other cells of a row. */
     OWN_NAMES(-3.1, 0, 0),
-    /** That label has a legal form, or a word that names often have: "Lump sum". */
+    /** Its word of totals is likely part of a name, as in "Total Energy Ltd" and "Lump sum". */
     USUAL_NAME(-1, 0, 0),
     STATISTIC_WORD(1.8, 0, 0),
     /** It has all cells of a payment, and is called an opening or a closing balance. Without proof, the file asks. */
@@ -131,9 +132,9 @@ public enum Sign {
     INTERLEAVED(5, 0, 0),
     /** It stands beside a sum, and is large enough to include that and more. Alone, this makes a row doubtful. */
     WIDER(3.2, 0, 0),
-    /** That sum is of a ranking, whose other rows are smaller. */
+    /** It is {@link #WIDER} than the sum of a ranking, as "Company" is beside "Top five". */
     BESIDE_RANKING(0.4, 0, 0),
-    /** It has their least or greatest values, as any row may. */
+    /** It is called a statistic, and has the least or greatest values of the rows, as any row may. */
     EXTREME(0.6, 0, 0),
     NOT_DERIVED(-1, 0, 0),
 
@@ -152,7 +153,7 @@ public enum Sign {
     CAPTIONS_OF_COLUMNS(3.8),
     /** Numbers in even steps, unlike those of the rows. */
     EVEN_SCALE(3.7),
-    /** Names that several lines have only together. */
+    /** The names of the columns are spread over several lines. */
     SCATTERED_NAMES(3.3),
     /** Numbers in order, unlike those of the rows. */
     SCALE(3.2),
