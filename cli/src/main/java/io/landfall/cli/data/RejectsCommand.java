@@ -78,9 +78,7 @@ public final class RejectsCommand implements Callable<Integer> {
         Instant since = since();
         List<LedgerEntry> rejected = history.entries(named).values().stream()
                 .filter(entry -> entry.rows().quarantined() > 0)
-                .filter(entry -> entry.timings()
-                        .getOrDefault(LedgerEntry.ARRIVED, entry.modified())
-                        .isAfter(since))
+                .filter(entry -> entry.arrivedAt().isAfter(since))
                 .toList();
         if (rejected.isEmpty()) {
             context.out().println("No row is rejected.");

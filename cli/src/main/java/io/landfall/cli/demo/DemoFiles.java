@@ -3,7 +3,7 @@ package io.landfall.cli.demo;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.disk.FolderTree;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.contract.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ public final class DemoFiles {
      * @param contracts the datasets; others get no samples
      * @param ledger the newest entry of every file that was processed before
      */
-    public List<DemoFile> put(List<DatasetContract> contracts, List<LedgerEntry> ledger) throws IOException {
+    public List<DemoFile> put(List<DatasetContract> contracts, List<? extends FileOutcome> ledger) throws IOException {
         List<DemoFile> files = new ArrayList<>();
         for (DatasetContract contract : contracts) {
             Path folder = samples.resolve(contract.dataset());
@@ -48,10 +48,10 @@ public final class DemoFiles {
         return files;
     }
 
-    private DemoFile put(DatasetContract contract, Path sample, List<LedgerEntry> ledger) throws IOException {
+    private DemoFile put(DatasetContract contract, Path sample, List<? extends FileOutcome> ledger) throws IOException {
         String name = sample.getFileName().toString();
         String fileId = FileRef.idOf(contract.dataset(), name);
-        Optional<LedgerEntry> before = ledger.stream()
+        Optional<? extends FileOutcome> before = ledger.stream()
                 .filter(entry -> entry.file().fileId().equals(fileId))
                 .findFirst();
         int generation = before.map(entry -> entry.file().generation()).orElse(0);

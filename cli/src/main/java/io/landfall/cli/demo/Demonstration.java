@@ -5,7 +5,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventType;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.hdfs.WebHdfsFiles;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.contract.settings.Setting;
 import io.landfall.deployer.kafka.EventReader;
 import io.landfall.deployer.status.LedgerReader;
@@ -40,7 +40,7 @@ public final class Demonstration {
 
     /** Puts the samples into the inbox, those that are not there. */
     public void dropSamples(List<DatasetContract> contracts) throws IOException, InterruptedException {
-        List<LedgerEntry> before = new LedgerReader(system.webHdfs()).newestEntries();
+        List<? extends FileOutcome> before = new LedgerReader(system.webHdfs()).newestEntries();
         DemoFiles samples = new DemoFiles(
                 system.settings().home().samples(), system.settings().path(Setting.INBOX));
         files = samples.put(contracts, before).stream()
@@ -95,9 +95,9 @@ public final class Demonstration {
         }
     }
 
-    private void summary(List<LedgerEntry> ledger) {
+    private void summary(List<? extends FileOutcome> ledger) {
         for (FileProgress file : files) {
-            Optional<LedgerEntry> entry = ledger.stream()
+            Optional<? extends FileOutcome> entry = ledger.stream()
                     .filter(candidate ->
                             candidate.file().fileId().equals(file.sample().fileId()))
                     .findFirst();
@@ -108,7 +108,7 @@ public final class Demonstration {
         }
     }
 
-    private List<String> lines(LedgerEntry entry) {
+    private List<String> lines(FileOutcome entry) {
         List<String> lines = new ArrayList<>();
         lines.add("  rows     " + StatusPage.rows(entry.rows()));
         if (entry.rows().quarantined() > 0) {

@@ -7,7 +7,7 @@ import io.landfall.contract.event.EventData;
 import io.landfall.contract.internal.upgrade.dataset.NewProperties;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ContractFiles;
 import io.landfall.contract.store.ContractSet;
@@ -50,7 +50,7 @@ final class OfficeSamples {
     }
 
     /** Adds the datasets and sends their files. Leaves out one that was deleted, or whose id another dataset has. */
-    void begin(ContractFiles hdfs, List<LedgerEntry> ledger) throws IOException {
+    void begin(ContractFiles hdfs, List<? extends FileOutcome> ledger) throws IOException {
         ledger.forEach(entry -> sent.add(path(entry.file())));
         ContractStore store = new ContractStore(hdfs);
         Map<String, String> inForce =

@@ -7,7 +7,7 @@ import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.TotalRules;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.publish.targets.ChosenRows;
@@ -68,7 +68,7 @@ final class ExportTables {
     }
 
     /** Writes the rows that count, and the rejected rows and further tables of their files. Returns how many count. */
-    long rows(DatasetContract contract, DatasetState state, Map<String, LedgerEntry> entries)
+    long rows(DatasetContract contract, DatasetState state, Map<String, ? extends FileParts> entries)
             throws IOException, InterruptedException, SQLException {
         TotalRules rules = TotalRules.of(contract);
         List<List<?>> lines = new ArrayList<>();

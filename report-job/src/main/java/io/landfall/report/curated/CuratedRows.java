@@ -6,7 +6,7 @@ import static org.apache.spark.sql.functions.when;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.report.ledger.SourceFile;
 import java.io.IOException;
@@ -75,13 +75,14 @@ public final class CuratedRows {
      * @param schema see {@link #schema}
      * @param entries entries of one dataset
      */
-    public static Dataset<Row> read(SparkSession spark, Path root, StructType schema, List<LedgerEntry> entries) {
+    public static Dataset<Row> read(
+            SparkSession spark, Path root, StructType schema, List<? extends FileParts> entries) {
         return read(spark, root, schema, entries, Part.Kind.CURATED);
     }
 
     /** The rows of the entries in parts of a kind. */
     public static Dataset<Row> read(
-            SparkSession spark, Path root, StructType schema, List<LedgerEntry> entries, Part.Kind kind) {
+            SparkSession spark, Path root, StructType schema, List<? extends FileParts> entries, Part.Kind kind) {
         return read(
                         spark.sparkContext().hadoopConfiguration(),
                         root,
@@ -97,7 +98,7 @@ public final class CuratedRows {
      * @param root HDFS root; the paths of parts are relative to it
      * @param entries entries of one dataset
      */
-    public static Dataset<Row> read(SparkSession spark, Path root, List<LedgerEntry> entries) {
+    public static Dataset<Row> read(SparkSession spark, Path root, List<? extends FileParts> entries) {
         return read(
                         spark.sparkContext().hadoopConfiguration(),
                         root,
@@ -108,12 +109,16 @@ public final class CuratedRows {
     }
 
     private static Optional<Dataset<Row>> read(
-            Configuration configuration, Path root, DataFrameReader reader, List<LedgerEntry> entries, Part.Kind kind) {
+            Configuration configuration,
+            Path root,
+            DataFrameReader reader,
+            List<? extends FileParts> entries,
+            Part.Kind kind) {
 
         Map<String, Path> paths = new TreeMap<>();
         Map<String, Long> claimed = new HashMap<>();
         Set<String> claims = new LinkedHashSet<>();
-        for (LedgerEntry entry : entries) {
+        for (FileParts entry : entries) {
             for (Part part : entry.parts(kind)) {
                 Path path = new Path(root, part.path());
                 Path before = paths.put(path.getName(), path);

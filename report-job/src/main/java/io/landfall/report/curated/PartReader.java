@@ -1,6 +1,6 @@
 package io.landfall.report.curated;
 
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
@@ -47,7 +47,7 @@ public final class PartReader {
     }
 
     /** The rows that a file has in a table; none if it lacks the table. Columns of later releases are empty. */
-    public List<Row> rows(ResultTable table, LedgerEntry entry) {
+    public List<Row> rows(ResultTable table, FileParts entry) {
         Optional<Part> part = table.part(entry);
         if (part.isEmpty()) {
             return List.of();
@@ -91,7 +91,7 @@ public final class PartReader {
     }
 
     /** The columns that have several values in the parts of a file. A part may have rows of other files, too. */
-    public Set<String> varyingColumns(LedgerEntry entry) {
+    public Set<String> varyingColumns(FileParts entry) {
         Map<String, Set<Object>> bounds = new HashMap<>();
         for (Part part : entry.parts(Part.Kind.CURATED)) {
             try (ParquetFileReader file = open(part, entry)) {
@@ -115,7 +115,7 @@ public final class PartReader {
         return value instanceof Double number ? Double.valueOf(number + 0.0) : value;
     }
 
-    private ParquetFileReader open(Part part, LedgerEntry entry) throws IOException {
+    private ParquetFileReader open(Part part, FileParts entry) throws IOException {
         Path path = new Path(root, part.path());
         try {
             return ParquetFileReader.open(

@@ -1,6 +1,6 @@
 package io.landfall.report.ledger;
 
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.report.form.ReportRefusedException;
@@ -12,10 +12,10 @@ import org.apache.spark.SparkThrowable;
 /** The parts with good rows that ledger entries name: what to do if a report can't read them. */
 public final class SealedParts {
 
-    private final List<LedgerEntry> entries;
+    private final List<? extends FileParts> entries;
 
     /** Takes the entries of a report. */
-    public SealedParts(List<LedgerEntry> entries) {
+    public SealedParts(List<? extends FileParts> entries) {
         this.entries = entries;
     }
 
@@ -49,7 +49,7 @@ public final class SealedParts {
                 .filter(entry -> entry.parts(Part.Kind.CURATED).stream()
                         .anyMatch(part -> part.path().endsWith(name)))
                 .findFirst()
-                .map(LedgerEntry::file)
+                .map(FileParts::file)
                 .map(file -> Message.of("report.reprocess-file")
                         .with("file", file.name())
                         .with("dataset", file.dataset()))

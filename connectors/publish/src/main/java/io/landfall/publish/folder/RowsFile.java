@@ -6,7 +6,7 @@ import io.landfall.contract.dataset.PublishRules.Kind;
 import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.json.Json;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.StoredReason;
 import io.landfall.publish.table.RowsText;
@@ -62,7 +62,7 @@ final class RowsFile {
      * @param instants whether its {@link MonthColumn} has instants
      */
     record Source(String key, String name, List<Part> good, List<Part> rejected, boolean instants) {
-        static Source of(LedgerEntry entry) {
+        static Source of(FileParts entry) {
             return new Source(
                     entry.file().key(),
                     entry.file().name(),

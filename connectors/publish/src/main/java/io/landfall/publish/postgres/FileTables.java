@@ -132,7 +132,7 @@ final class FileTables {
                     status,
                     rows.stored(),
                     rows.quarantined(),
-                    Timestamp.from(entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified())),
+                    Timestamp.from(entry.arrivedAt()),
                     Timestamp.from(entry.sealedAt()),
                     StoredText.withoutNul(entry.contractVersion()),
                     Timestamp.from(entry.modified())));

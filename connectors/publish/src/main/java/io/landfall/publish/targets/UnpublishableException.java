@@ -1,6 +1,6 @@
 package io.landfall.publish.targets;
 
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
@@ -52,7 +52,7 @@ public final class UnpublishableException extends SQLException {
     }
 
     /** Whether a file is known to be refused, without trying it alone. */
-    public boolean appliesTo(LedgerEntry entry) {
+    public boolean appliesTo(FileParts entry) {
         return Stream.of(Part.Kind.values())
                 .flatMap(kind -> entry.parts(kind).stream())
                 .anyMatch(its -> its.path().equals(part));

@@ -96,7 +96,8 @@ public record LedgerEntry(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<Check> checks,
 
-        Optional<Statement> statement) {
+        Optional<Statement> statement)
+        implements FileOutcome, FileParts {
     /** Key of the time in {@link #timings()} when the file was found to be complete in the inbox. */
     public static final String ARRIVED = "arrived";
 
@@ -354,6 +355,7 @@ public record LedgerEntry(
     }
 
     /** All parts of a kind, in the order of the ranges, each once with the rows of this file. */
+    @Override
     public List<Part> parts(Part.Kind kind) {
         Map<String, Part> parts = new LinkedHashMap<>();
         ranges.stream()
@@ -363,7 +365,14 @@ public record LedgerEntry(
         return List.copyOf(parts.values());
     }
 
+    /** When the file was complete in the inbox; if that is not known, when it was last changed. */
+    @Override
+    public Instant arrivedAt() {
+        return timings.getOrDefault(ARRIVED, modified);
+    }
+
     /** When this entry was written. */
+    @Override
     public Instant sealedAt() {
         return timings.getOrDefault(SEALED, Instant.EPOCH);
     }
@@ -424,6 +433,7 @@ public record LedgerEntry(
     }
 
     /** What this generation was closed with. The file waits for the answer as long as it has no newer generation. */
+    @Override
     public Optional<Question> question() {
         return failure.flatMap(Failure::question);
     }

@@ -94,7 +94,7 @@ public record FormulaRequest(
                 SourceFile file = new SourceFile(
                         stored.name(),
                         hdfs.original(entry.raw().get(), entry.bytes()),
-                        entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()),
+                        entry.arrivedAt(),
                         entry.parameters(),
                         hdfs.root());
                 return trial.of(contract, subject, stored.key(), file, () -> landed(hdfs, contract, file, entry));

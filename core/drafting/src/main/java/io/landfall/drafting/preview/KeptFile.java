@@ -16,7 +16,6 @@ import io.landfall.format.source.Original;
 import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,11 +31,11 @@ record KeptFile(FileRef file, LedgerEntry entry, SourceFile source) {
 
     static KeptFile of(Hdfs hdfs, FileRef file) throws IOException, NoAnswerException {
         LedgerEntry entry = entry(new StoredFiles(hdfs), file);
-        Instant arrived = entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified());
         return new KeptFile(
                 file,
                 entry,
-                new SourceFile(file.name(), original(hdfs, file, entry), arrived, entry.parameters(), hdfs.root()));
+                new SourceFile(
+                        file.name(), original(hdfs, file, entry), entry.arrivedAt(), entry.parameters(), hdfs.root()));
     }
 
     /** Its own answers, over the lasting ones of its dataset. */

@@ -26,7 +26,6 @@ import io.landfall.rows.parsing.LocalRows;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -79,7 +78,7 @@ public final class ContractEffects {
         List<LedgerEntry> newest = new History(hdfs, contract.dataset())
                 .entries(candidates).values().stream()
                         .filter(entry -> entry.raw().isPresent() && entry.bytes() <= longest)
-                        .sorted(Comparator.comparing(ContractEffects::arrivedAt).reversed())
+                        .sorted(Comparator.comparing(LedgerEntry::arrivedAt).reversed())
                         .limit(most)
                         .toList();
         List<Message> lines = new ArrayList<>();
@@ -99,7 +98,7 @@ public final class ContractEffects {
                 .filter(entry -> entry.raw().isPresent()
                         && entry.bytes() <= longest
                         && !entry.contractSha256().equals(contract.sha256()))
-                .sorted(Comparator.comparing(ContractEffects::arrivedAt).reversed())
+                .sorted(Comparator.comparing(LedgerEntry::arrivedAt).reversed())
                 .limit(most)
                 .toList()) {
             lines.add(retried(contract, entry));
@@ -156,7 +155,7 @@ public final class ContractEffects {
     }
 
     private SourceFile source(LedgerEntry entry) throws IOException {
-        return new SourceFile(entry.file().name(), original(entry), arrivedAt(entry), entry.parameters(), hdfs.root());
+        return new SourceFile(entry.file().name(), original(entry), entry.arrivedAt(), entry.parameters(), hdfs.root());
     }
 
     /** Finding a layout opens a file many times, which for a small one on HDFS takes longer than reading it. */
@@ -167,10 +166,6 @@ public final class ContractEffects {
         try (InputStream in = hdfs.open(entry.raw().orElseThrow(), entry.bytes())) {
             return new BytesOriginal(in.readAllBytes());
         }
-    }
-
-    private static Instant arrivedAt(LedgerEntry entry) {
-        return entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified());
     }
 
     private void compare(DatasetContract contract, LedgerEntry entry, SqlTrial sql) throws IOException {

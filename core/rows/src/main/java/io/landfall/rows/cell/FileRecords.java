@@ -41,12 +41,7 @@ public record FileRecords(DatasetContract contract, LandedFile file, Original or
                                 "the raw copy of " + entry.file().key())),
                 entry.bytes());
         LandedFile file = LocalInspection.again(
-                        contract,
-                        entry.file().name(),
-                        original,
-                        entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()),
-                        entry.parameters(),
-                        entry.layout())
+                        contract, entry.file().name(), original, entry.arrivedAt(), entry.parameters(), entry.layout())
                 .withSender(entry.sender());
         return new FileRecords(contract, file, original, Corrections.read(hdfs, entry.corrections()));
     }

@@ -8,7 +8,7 @@ import io.landfall.contract.dataset.PublishRules.SameKey;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.store.ContractStore;
 import io.landfall.rows.hdfs.Hdfs;
@@ -97,7 +97,7 @@ public record SqlInputs(
 
     private static List<OtherFile> counting(String dataset, History history) throws IOException {
         List<Version> versions = history.state().counting();
-        Map<String, LedgerEntry> entries = history.entries(versions);
+        Map<String, ? extends FileParts> entries = history.entries(versions);
         return versions.stream()
                 .sorted(Comparator.comparing(version -> new FileOrder(version.modified(), version.name())))
                 .map(version -> new OtherFile(

@@ -1,6 +1,6 @@
 package io.landfall.rows.storage;
 
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.StoredReason;
@@ -20,7 +20,7 @@ public final class ReadRejects {
     private ReadRejects() {}
 
     /** All of them, by their numbers in the file. */
-    public static NavigableMap<Long, RejectedRow> of(Hdfs hdfs, LedgerEntry entry) throws IOException {
+    public static NavigableMap<Long, RejectedRow> of(Hdfs hdfs, FileParts entry) throws IOException {
         NavigableMap<Long, RejectedRow> rejected = new TreeMap<>();
         for (Part part : entry.parts(Part.Kind.QUARANTINE)) {
             try (ParquetReader<Group> rows = ReadValues.rows(hdfs, part.path()).build()) {

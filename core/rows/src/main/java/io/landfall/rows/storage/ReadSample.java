@@ -7,7 +7,7 @@ import static org.apache.parquet.filter2.predicate.FilterApi.intColumn;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.TableSample;
 import io.landfall.rows.hdfs.Hdfs;
@@ -34,7 +34,7 @@ public final class ReadSample {
      *
      * @param contract the contract that judged it
      */
-    public TableSample read(LedgerEntry entry, DatasetContract contract) throws IOException {
+    public TableSample read(FileParts entry, DatasetContract contract) throws IOException {
         return read(entry.parts(Part.Kind.CURATED), entry.file(), contract, 0).result();
     }
 

@@ -1,7 +1,7 @@
 package io.landfall.totals.verdict;
 
 import io.landfall.contract.dataset.ContractSql;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileParts;
 import io.landfall.contract.ledger.Part;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public enum ResultTable {
     }
 
     /** The part of a file that has the table of this name. */
-    public Optional<Part> part(LedgerEntry entry) {
+    public Optional<Part> part(FileParts entry) {
         return entry.parts(Part.Kind.TABLE).stream().filter(this::isIn).findFirst();
     }
 

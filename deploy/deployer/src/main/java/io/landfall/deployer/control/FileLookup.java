@@ -8,8 +8,8 @@ import io.landfall.contract.internal.history.OpenFiles;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.Layout;
+import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.contract.ledger.Ledger;
-import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.text.NameSpellings;
 import io.landfall.deployer.terminal.Refusal;
 import io.landfall.deployer.terminal.Terminal;
@@ -110,11 +110,10 @@ public final class FileLookup {
                         key.group(1), trace, (one, other) -> one.modified().isBefore(other.modified()) ? other : one);
             }
         }
-        for (LedgerEntry entry : new Ledger(new WebHdfsFiles(hdfs)).ofMany(dataset)) {
-            Instant sealed = entry.timings().getOrDefault(LedgerEntry.SEALED, Instant.EPOCH);
+        for (FileOutcome entry : new Ledger(new WebHdfsFiles(hdfs)).ofMany(dataset)) {
             known.putIfAbsent(
                     entry.file().fileId(),
-                    new Trace("", sealed, Optional.of(entry.file().name())));
+                    new Trace("", entry.sealedAt(), Optional.of(entry.file().name())));
         }
         for (OpenFiles.OpenFile file : OpenFiles.of(new WebHdfsFiles(hdfs), dataset)) {
             known.putIfAbsent(file.fileId(), new Trace("", Instant.EPOCH, Optional.of(file.name())));

@@ -11,6 +11,7 @@ import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.upgrade.audit.AuditList;
 import io.landfall.contract.internal.upgrade.audit.LateAudits;
 import io.landfall.contract.layout.FileRef;
+import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerFiles;
 import io.landfall.contract.reading.Question;
@@ -80,7 +81,7 @@ public record DatasetFiles(DatasetState state, List<LedgerEntry> entries) {
     }
 
     /** Empty while the state lacks the entry. */
-    private Optional<Place> place(LedgerEntry entry) {
+    private Optional<Place> place(FileOutcome entry) {
         return state.place(entry.file().fileId())
                 .filter(place -> place.file().generation() >= entry.file().generation());
     }

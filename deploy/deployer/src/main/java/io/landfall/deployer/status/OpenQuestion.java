@@ -4,7 +4,7 @@ import io.landfall.contract.answer.Preview;
 import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.layout.FileRef;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;
 import io.landfall.deployer.terminal.Terminal;
@@ -30,8 +30,8 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
     }
 
     /** The questions among the newest entries of files, each once. Of changed columns the widest comes first, since its answer may settle the others. */
-    static List<OpenQuestion> among(List<LedgerEntry> newest) {
-        Map<String, List<LedgerEntry>> byQuestion = newest.stream()
+    static List<OpenQuestion> among(List<? extends FileOutcome> newest) {
+        Map<String, List<FileOutcome>> byQuestion = newest.stream()
                 .filter(entry -> entry.question().isPresent())
                 .sorted(Comparator.comparing(entry -> entry.file().name()))
                 .collect(Collectors.groupingBy(
@@ -47,14 +47,14 @@ public record OpenQuestion(String dataset, String id, String text, Question ques
                 .toList();
     }
 
-    private static OpenQuestion of(List<LedgerEntry> waiting) {
+    private static OpenQuestion of(List<FileOutcome> waiting) {
         Question question = waiting.get(0).question().orElseThrow();
         return new OpenQuestion(
                 waiting.get(0).file().dataset(),
                 question.id(),
                 question.text().english(),
                 question,
-                waiting.stream().map(LedgerEntry::file).toList());
+                waiting.stream().map(FileOutcome::file).toList());
     }
 
     /** The question, each answer with its first rows, and the command that gives one. */

@@ -5,6 +5,7 @@ import io.landfall.contract.event.EventData.Outcome;
 import io.landfall.contract.internal.refusal.RefusedException;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
+import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.LedgerEntry.Failure;
 import io.landfall.contract.ledger.LedgerEntry.Status;
@@ -80,7 +81,7 @@ public final class FailFile implements Handler {
     }
 
     /** Whether this command has failed a generation. */
-    public static boolean hasFailed(LedgerEntry entry) {
+    public static boolean hasFailed(FileOutcome entry) {
         return entry.failure()
                 .filter(failure -> failure.reason().equals(REASON))
                 .isPresent();

@@ -206,7 +206,7 @@ public final class WithdrawFile implements Handler {
             }
         }
         return entries.stream()
-                .map(entry -> entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()))
+                .map(LedgerEntry::arrivedAt)
                 .min(Instant::compareTo)
                 .orElseThrow();
     }

@@ -58,7 +58,7 @@ public final class ClearInbox {
         if (entry.isEmpty() || entry.get().status() == Status.FAILED) {
             return Optional.empty();
         }
-        Instant closed = entry.get().timings().getOrDefault(LedgerEntry.SEALED, Instant.EPOCH);
+        Instant closed = entry.get().sealedAt();
         List<Version> versions = new ArrayList<>();
         versions.add(new Version(
                 file.name(),

@@ -2,7 +2,7 @@ package io.landfall.job.landing.generation;
 
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.layout.UnitRef;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.rows.hdfs.Hdfs;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -79,14 +79,14 @@ final class FileIndex {
     }
 
     /** Takes up a unit that was just sealed. */
-    void add(Hdfs hdfs, UnitRef unit, List<LedgerEntry> entries) throws IOException {
+    void add(Hdfs hdfs, UnitRef unit, List<? extends FileOutcome> entries) throws IOException {
         long id = number(unit.id().substring(1));
         sealed.add(id);
         if (!recentUnits.add(id)) {
             return;
         }
         List<long[]> pairs = new ArrayList<>();
-        for (LedgerEntry entry : entries) {
+        for (FileOutcome entry : entries) {
             pairs.add(new long[] {number(entry.file().fileId()), id});
             if (!entry.sha256().isEmpty()) { // release 1.1 looks for contents here after a rollback
                 pairs.add(new long[] {number(entry.sha256()), id});

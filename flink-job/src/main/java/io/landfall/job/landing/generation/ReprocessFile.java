@@ -284,7 +284,7 @@ public final class ReprocessFile {
                 file,
                 source.bytes(),
                 source.modified(),
-                source.timings().getOrDefault(LedgerEntry.ARRIVED, source.modified()),
+                source.arrivedAt(),
                 Optional.empty(),
                 List.of(),
                 terms.lasting());

@@ -58,7 +58,7 @@ public final class Entries {
                 .layout(entry.layout())
                 .answers(entry.answers())
                 .sender(entry.sender())
-                .time(LedgerEntry.ARRIVED, entry.timings().getOrDefault(LedgerEntry.ARRIVED, entry.modified()));
+                .time(LedgerEntry.ARRIVED, entry.arrivedAt());
     }
 
     /** A failed entry as a later generation. It names the same parts, since its rejected rows can be corrected. */

@@ -6,7 +6,7 @@ import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Place;
 import io.landfall.contract.internal.history.RowSet;
 import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.ledger.LedgerEntry;
+import io.landfall.contract.ledger.FileOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,7 +65,7 @@ public final class StateAfter {
     }
 
     /** The version whose rows are those of an entry. */
-    public Optional<Version> storedIn(LedgerEntry entry) {
+    public Optional<Version> storedIn(FileOutcome entry) {
         String key = entry.file().key();
         return Optional.ofNullable(byGeneration.get(key))
                 .or(() -> withBytes(entry)
@@ -74,7 +74,7 @@ public final class StateAfter {
     }
 
     /** The same, or else the one that has been processed again since. */
-    Optional<Version> of(LedgerEntry entry) {
+    Optional<Version> of(FileOutcome entry) {
         String path = entry.file().fileId();
         return storedIn(entry)
                 .or(() -> withBytes(entry)
@@ -85,14 +85,14 @@ public final class StateAfter {
     }
 
     /** The expired version whose bytes an entry has brought again. */
-    Optional<Version> expired(LedgerEntry entry) {
+    Optional<Version> expired(FileOutcome entry) {
         Optional<String> held = place(entry.file().fileId()).map(Place::version);
         return state.expiredWith(entry.sha256()).stream()
                 .filter(version -> held.equals(Optional.of(version.id())))
                 .findFirst();
     }
 
-    private Stream<Version> withBytes(LedgerEntry entry) {
+    private Stream<Version> withBytes(FileOutcome entry) {
         return state.versionsWith(entry.sha256()).stream().map(version -> versions.getOrDefault(version.id(), version));
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.job.ledger.log;
 
+import io.landfall.contract.ledger.FileOutcome;
 import io.landfall.contract.ledger.LedgerEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ public final class LogLines {
 
     private LogLines() {}
 
-    public static List<String> of(List<LedgerEntry> entries) {
+    public static List<String> of(List<? extends FileOutcome> entries) {
         List<String> lines = new ArrayList<>();
         for (int first = 0; first < entries.size(); first += FILES_PER_LINE) {
             lines.add(entries.subList(first, Math.min(entries.size(), first + FILES_PER_LINE)).stream()
@@ -23,7 +24,7 @@ public final class LogLines {
         return lines;
     }
 
-    private static String outcome(LedgerEntry entry) {
+    private static String outcome(FileOutcome entry) {
         if (entry.status() == LedgerEntry.Status.SEALED) {
             return entry.rows().stored() + " of " + entry.rows().read() + " rows stored";
         }
