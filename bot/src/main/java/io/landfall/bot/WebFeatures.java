@@ -150,7 +150,12 @@ final class WebFeatures {
     private void addForms(JavalinDefaultRoutingApi routes) {
         List.of(
                         new FormPages(
-                                parts.datasets, new FormStore(parts.hdfs), parts.hdfs, parts.webCommands, parts.clock),
+                                parts.datasets,
+                                new FormStore(parts.hdfs),
+                                parts.hdfs,
+                                parts.worker,
+                                parts.webCommands,
+                                parts.clock),
                         new ColumnPages(parts.datasets, new FormStore(parts.hdfs), parts.hdfs, parts.webCommands),
                         new MarkPages(
                                 parts.datasets,
@@ -214,6 +219,7 @@ final class WebFeatures {
     private void addUploadsAndTokens(JavalinDefaultRoutingApi routes) {
         Uploads uploads = new Uploads(
                 parts.inbox,
+                parts.worker,
                 parts.usedNames,
                 parts.webCommands,
                 parts.datasets,

@@ -2,6 +2,7 @@ package io.landfall.bot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.landfall.bot.page.form.UnzipFormRequest;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.person.Person;
 import io.landfall.bot.state.person.Persons;
@@ -114,6 +115,9 @@ class FormsTest {
         assertThat(offices.ask("POST", FORM, "addresses=chief").body()).contains("'chief' is no e-mail address");
         assertThat(offices.ask("POST", FORM + "/upload?file=a.pdf", "%PDF").body())
                 .contains("a.pdf is no part of a form");
+        assertThat(offices.ask("POST", FORM + "/upload?file=a.zip", "none").statusCode())
+                .isEqualTo(409);
+        assertThat(offices.lone.worker.asked).hasAtLeastOneElementOfType(UnzipFormRequest.class);
     }
 
     @Test

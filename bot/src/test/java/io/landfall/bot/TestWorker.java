@@ -1,5 +1,7 @@
 package io.landfall.bot;
 
+import io.landfall.bot.page.form.UnzipFormRequest;
+import io.landfall.bot.upload.UnpackRequest;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.Layout;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -25,6 +27,11 @@ final class TestWorker implements Worker {
 
     interface Answering<R, A> {
         A to(R request) throws IOException, NoAnswerException, InterruptedException;
+    }
+
+    TestWorker() {
+        answer(UnpackRequest.class, UnpackRequest::unpack);
+        answer(UnzipFormRequest.class, UnzipFormRequest::unzip);
     }
 
     <A, R extends WorkerRequest<A>> void answer(Class<R> kind, Answering<R, A> answering) {

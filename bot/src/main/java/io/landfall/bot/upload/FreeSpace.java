@@ -7,18 +7,19 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 
-/** Keeps uploads from filling a disk. A file needs room twice, since the job copies it to HDFS. */
-public final class FreeSpace {
+/**
+ * Keeps uploads from filling a disk. A file needs room twice, since the job copies it to HDFS.
+ *
+ * @param disks a folder on each disk that an upload reaches
+ */
+public record FreeSpace(List<File> disks) {
     private static final long MAX_RESERVE = 1L << 30;
     private static final int RESERVE_PERCENT = 2;
     private static final int BYTES_BETWEEN_CHECKS = 1 << 20;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    private final List<File> disks;
-
-    /** Takes a folder on each disk that an upload reaches. */
-    public FreeSpace(List<File> disks) {
-        this.disks = List.copyOf(disks);
+    public FreeSpace {
+        disks = List.copyOf(disks);
     }
 
     /** Refuses a file before it is sent; a length below 1 is unknown. */

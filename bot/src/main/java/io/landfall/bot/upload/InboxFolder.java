@@ -136,6 +136,11 @@ public final class InboxFolder {
         space.check(bytes);
     }
 
+    /** The work of unpacking the zip at one path into the folder at another. */
+    UnpackRequest unpacking(String zip, String into) {
+        return new UnpackRequest(inbox.toFile(), sentinel, space.disks(), place(zip), place(into));
+    }
+
     /** Where a path is on this machine. */
     Path resolve(String path) {
         return inbox.resolve(place(path));

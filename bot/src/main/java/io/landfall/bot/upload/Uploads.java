@@ -25,6 +25,7 @@ import io.landfall.contract.layout.Layout;
 import io.landfall.contract.sender.Senders;
 import io.landfall.contract.text.Glob;
 import io.landfall.contract.text.NameSpellings;
+import io.landfall.drafting.worker.Worker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
@@ -44,6 +45,7 @@ public final class Uploads implements WebFeature {
     private static final int MAX_MEGABYTES = 4096;
 
     private final InboxFolder inbox;
+    private final Worker worker;
     private final UsedNames names;
     private final WebCommands commands;
     private final Datasets datasets;
@@ -52,11 +54,13 @@ public final class Uploads implements WebFeature {
     /** Puts files into this inbox; {@code files} finds a known file by its key. */
     public Uploads(
             InboxFolder inbox,
+            Worker worker,
             UsedNames names,
             WebCommands commands,
             Datasets datasets,
             Function<String, Optional<FileRef>> files) {
         this.inbox = inbox;
+        this.worker = worker;
         this.names = names;
         this.commands = commands;
         this.datasets = datasets;
@@ -81,7 +85,7 @@ public final class Uploads implements WebFeature {
                 (e, context) -> context.status(e.reason().status()).result(e.inWords(Pages.texts(context))));
     }
 
-    private void take(Context context, String dataset) throws IOException {
+    private void take(Context context, String dataset) throws IOException, InterruptedException {
         put(
                 context,
                 dataset,
@@ -127,7 +131,8 @@ public final class Uploads implements WebFeature {
     }
 
     /** The place is looked up only for a person who may send. */
-    private void put(Context context, String dataset, boolean replaces, Supplier<String> place) throws IOException {
+    private void put(Context context, String dataset, boolean replaces, Supplier<String> place)
+            throws IOException, InterruptedException {
         String name = context.pathParam("name");
         Person person = commands.permit(context, Role.SENDER, "send " + dataset + "/" + name);
         String problem = InboxFolder.problem(dataset, name);
@@ -148,7 +153,7 @@ public final class Uploads implements WebFeature {
         try (InputStream content = new RequestBody(context.req().getInputStream(), maxMegabytes)) {
             boolean isNew = dataset.isEmpty() && "true".equals(context.queryParam("new"));
             if (unpacks(context, dataset, path)) {
-                new ZipUpload(inbox).put(path, content, isNew);
+                new ZipUpload(inbox, worker).put(path, content, isNew);
             } else {
                 if (isNew) {
                     inbox.markAsNew(path);

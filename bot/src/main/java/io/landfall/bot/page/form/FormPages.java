@@ -21,6 +21,8 @@ import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractFiles;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.drafting.worker.NoAnswerException;
+import io.landfall.drafting.worker.Worker;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -36,12 +38,15 @@ import java.util.Optional;
 public final class FormPages implements WebFeature {
     private final FormRoutes forms;
     private final ContractFiles hdfs;
+    private final Worker worker;
     private final WebCommands commands;
     private final Clock clock;
 
-    public FormPages(Datasets datasets, FormStore store, ContractFiles hdfs, WebCommands commands, Clock clock) {
+    public FormPages(
+            Datasets datasets, FormStore store, ContractFiles hdfs, Worker worker, WebCommands commands, Clock clock) {
         this.forms = new FormRoutes(datasets, store);
         this.hdfs = hdfs;
+        this.worker = worker;
         this.commands = commands;
         this.clock = clock;
     }
@@ -141,18 +146,26 @@ public final class FormPages implements WebFeature {
                 request.with(Argument.UPLOAD, id).with(Argument.TITLE, file.replaceFirst("(?<=.)\\.\\w+$", "")));
     }
 
-    private static FormArchive archive(String file, byte[] bytes) {
+    private FormArchive archive(String file, byte[] bytes) throws InterruptedException {
         if (bytes.length > FormArchive.MAX_BYTES) {
             throw FormArchive.tooLarge();
         }
         String kind = file.substring(file.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         return switch (kind) {
-            case "zip" -> FormArchive.unzip(bytes);
+            case "zip" -> unzip(bytes);
             case "docx", "xlsx" ->
                 new FormArchive(Map.of(FormArchive.isTemplate(file) ? file : "template." + kind, bytes));
             default ->
                 throw new FormRefusedException(
                         Message.of("builder.foreign-file").with("file", file));
         };
+    }
+
+    private FormArchive unzip(byte[] zip) throws InterruptedException {
+        try {
+            return new FormArchive(worker.ask(new UnzipFormRequest(zip)).files());
+        } catch (NoAnswerException e) {
+            throw new FormRefusedException(e.coded(), e);
+        }
     }
 }
