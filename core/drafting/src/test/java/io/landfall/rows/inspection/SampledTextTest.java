@@ -2,6 +2,7 @@ package io.landfall.rows.inspection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.reading.Check;
@@ -13,6 +14,7 @@ import io.landfall.reading.layout.Reading;
 import io.landfall.reading.layout.Sales;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,8 @@ class SampledTextTest {
     private static final String HALF = Sales.BODY.repeat(6_000);
     private static final long RANGE_BYTES = 100_000;
 
-    private static Optional<Inspection> sampled(DatasetContract contract, byte[] text, Map<String, String> answers) {
+    private static Optional<Inspection> sampled(DatasetContract contract, byte[] text, Map<String, String> answers)
+            throws UnreadableFileException {
         SampledText scan = new SampledText(contract, RANGE_BYTES, text.length, answers);
         for (int at = 0; at < text.length; at += SampledText.BLOCK) {
             byte[] block = Arrays.copyOfRange(text, at, Math.min(text.length, at + SampledText.BLOCK));
@@ -69,16 +72,30 @@ class SampledTextTest {
                 .singleElement()
                 .asString()
                 .contains("Line 18002");
-        assertThatThrownBy(() -> read(Sales.ASK, text))
-                .isInstanceOfSatisfying(UnreadableFileException.class, waiting -> {
-                    Question question = waiting.question().orElseThrow();
-                    assertThat(sampled(
-                                    Sales.ASK,
-                                    Reading.utf8(text),
-                                    Map.of(
-                                            question.id(),
-                                            question.choices().get(0).value())))
-                            .isEmpty();
-                });
+        Question question = catchThrowableOfType(UnreadableFileException.class, () -> read(Sales.ASK, text))
+                .question()
+                .orElseThrow();
+        assertThat(sampled(
+                        Sales.ASK,
+                        Reading.utf8(text),
+                        Map.of(question.id(), question.choices().get(0).value())))
+                .isEmpty();
+    }
+
+    @Test
+    void leavesBadInputToTheExaminationOfTheWholeFile() throws IOException {
+        for (String text : List.of("x".repeat(1 << 20), Sales.HEADER + HALF + HALF + "\"never closed\n")) {
+            assertThat(sampled(Sales.ASK, Reading.utf8(text), Map.of())).isEmpty();
+        }
+    }
+
+    @Test
+    void reportsADefectSuchAsAWrongLength() {
+        ScanInPassing scan = new ScanInPassing(Sales.ASK, RANGE_BYTES, 2 * ScanInPassing.LARGE_BYTES, Map.of());
+        scan.see(Reading.utf8(Sales.HEADER + HALF), SampledText.BLOCK);
+
+        UnreadableFileException refusal = catchThrowableOfType(UnreadableFileException.class, scan::finish);
+        assertThat(refusal.reason()).isEqualTo(InspectContent.DEFECT);
+        assertThat(refusal).hasCauseInstanceOf(RuntimeException.class);
     }
 }

@@ -162,13 +162,17 @@ public final class InspectContent {
                 | NoSuchElementException
                 | ArithmeticException
                 | DateTimeException e) {
-            // The same bytes would fail again after each restart, and hold up all other files.
-            LOG.error("the search for a layout failed in dataset {}", contract.dataset(), e);
-            UnreadableFileException refusal = new UnreadableFileException(
-                    DEFECT, Message.of("reading.defect").with("error", e));
-            refusal.initCause(e);
-            throw refusal;
+            throw defect(contract, e);
         }
+    }
+
+    /** Reports a defect, and refuses only its file. The same bytes would fail again after each restart, and hold up all other files. */
+    static UnreadableFileException defect(DatasetContract contract, Exception e) {
+        LOG.error("the search for a layout failed in dataset {}", contract.dataset(), e);
+        UnreadableFileException refusal =
+                new UnreadableFileException(DEFECT, Message.of("reading.defect").with("error", e));
+        refusal.initCause(e);
+        return refusal;
     }
 
     /**

@@ -33,7 +33,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the layout of a large text from its head and tail, and its ranges, in one pass. It gives up wherever those two
- * don't settle everything; the whole file is examined then, which also reports whatever went wrong.
+ * don't settle everything; the whole file is examined then, which also says what is wrong with it.
  */
 final class SampledText {
     /** The head is one block, and the tail one to two. */
@@ -73,6 +72,10 @@ final class SampledText {
     /** A block, and the record that has not ended in it. */
     private record Block(ByteBuffer bytes, long offset, long recordStart, long recordLine) {}
 
+    private interface Step<T> {
+        Optional<T> run() throws IOException;
+    }
+
     /** A length of 0 means that it is not known. */
     SampledText(DatasetContract contract, long rangeBytes, long knownLength, Map<String, String> answers) {
         this.contract = contract;
@@ -94,28 +97,35 @@ final class SampledText {
     }
 
     /** Takes the next {@link #BLOCK} bytes, or the last ones. */
-    void see(byte[] block, int length) {
-        try {
-            if (position == 0) {
-                begun = begin(block, length);
+    void see(byte[] block, int length) throws UnreadableFileException {
+        begun = unlessUnreadable(() -> {
+            Optional<Begun> text = position == 0 ? begin(block, length) : begun;
+            if (text.isPresent() && length > 0) {
+                scan(text.get().scanner(), block, length);
             }
-            if (begun.isPresent() && length > 0) {
-                RecordScanner scanner = begun.get().scanner();
-                scanner.scan(block, 0, length);
-                if (knownLength - position <= KEPT_BLOCKS * BLOCK) {
-                    ByteBuffer copy = tail.size() == KEPT_BLOCKS
-                            ? tail.removeFirst().bytes().clear()
-                            : ByteBuffer.allocate(BLOCK);
-                    tail.add(new Block(
-                            copy.put(block, 0, length), position, scanner.recordStart(), scanner.recordLine()));
-                }
-            }
-        } catch (UnreadableFileException | RuntimeException e) {
-            begun = Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException("only memory is read", e);
-        }
+            return text;
+        });
         position += length;
+    }
+
+    private void scan(RecordScanner scanner, byte[] block, int length) throws UnreadableFileException {
+        scanner.scan(block, 0, length);
+        if (knownLength - position <= KEPT_BLOCKS * BLOCK) {
+            ByteBuffer copy =
+                    tail.size() == KEPT_BLOCKS ? tail.removeFirst().bytes().clear() : ByteBuffer.allocate(BLOCK);
+            tail.add(new Block(copy.put(block, 0, length), position, scanner.recordStart(), scanner.recordLine()));
+        }
+    }
+
+    /** Bad input gives no result. Only memory is read, so any other failure is a defect, for which the file is refused. */
+    private <T> Optional<T> unlessUnreadable(Step<T> step) throws UnreadableFileException {
+        try {
+            return step.run();
+        } catch (UnreadableFileException e) {
+            return Optional.empty();
+        } catch (IOException | RuntimeException e) {
+            throw InspectContent.defect(contract, e);
+        }
     }
 
     private Optional<Begun> begin(byte[] block, int length) throws IOException {
@@ -170,14 +180,8 @@ final class SampledText {
     }
 
     /** The result, unless the whole file must be examined. */
-    Optional<Inspection> finish(Container.Entry entry, boolean seekable) {
-        try {
-            return begun.isPresent() ? finish(begun.get(), entry, seekable) : Optional.empty();
-        } catch (UnreadableFileException | RuntimeException e) {
-            return Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException("only memory is read", e);
-        }
+    Optional<Inspection> finish(Container.Entry entry, boolean seekable) throws UnreadableFileException {
+        return begun.isPresent() ? unlessUnreadable(() -> finish(begun.get(), entry, seekable)) : Optional.empty();
     }
 
     private Optional<Inspection> finish(Begun text, Container.Entry entry, boolean seekable) throws IOException {

@@ -51,34 +51,37 @@ public final class ScanInPassing implements Witness {
 
     @Override
     public void see(byte[] block, int length) {
-        large.ifPresent(text -> text.see(block, length));
         if (!begun) {
             begun = true;
             plain &= Container.kindOf(block, length) == Container.Kind.PLAIN
                     && !TextCharset.hasMarkOfUtf16(block, length)
                     && !isOtherwiseMarked(block, length);
         }
-        if (!plain || problem.isPresent()) {
+        if (problem.isPresent()) {
             return;
         }
         try {
-            scanner.scan(block, 0, length);
+            if (large.isPresent()) {
+                large.get().see(block, length);
+            } else if (plain) {
+                scanner.scan(block, 0, length);
+            }
         } catch (UnreadableFileException e) {
             problem = Optional.of(e); // the copy goes on: what can't be read is kept as well
         }
     }
 
     /**
-     * * What was found, unless a second look is needed.
-     * *
-     * * @throws UnreadableFileException if the text can't be read
+     * What was found, unless a second look is needed.
+     *
+     * @throws UnreadableFileException if the text can't be read
      */
     public Optional<Inspection> finish() throws UnreadableFileException {
-        if (!plain) {
-            return large.flatMap(text -> text.finish(new Container.Entry(0, ""), true));
-        }
         if (problem.isPresent()) {
             throw problem.get();
+        }
+        if (!plain) {
+            return large.isPresent() ? large.get().finish(new Container.Entry(0, ""), true) : Optional.empty();
         }
         return Optional.of(new TextInspection(
                         contract, contract.csv().charset(), contract.csv().charset())
