@@ -2,6 +2,7 @@ package io.landfall.job.ledger;
 
 import io.landfall.contract.dataset.ArrivalRules;
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision;
@@ -35,8 +36,7 @@ public final class KnownContent {
                 .flatMap(series -> contract.columns().stream()
                         .filter(column -> !series.dateColumn().equals(Optional.of(column.name()))))
                 .filter(column -> !contract.reading().fromSheet().contains(column.name())
-                        && !contract.reading().fromGroup().containsKey(column.name())
-                        && !contract.reading().fromTitle().containsKey(column.name())
+                        && ContractKeys.SOURCES.stream().noneMatch(key -> key.isSetIn(contract, column.name()))
                         && !contract.senders().columns().contains(column.name()))
                 .filter(column -> column.fromName().isPresent() && !column.isComputed())
                 .toList();

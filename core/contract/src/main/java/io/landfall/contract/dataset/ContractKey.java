@@ -22,7 +22,7 @@ public final class ContractKey<T> {
         KEEP_ROWS,
         /** They stay, but other rows may count. While a period is closed, the change needs a decision. */
         HOLD_IF_CLOSED,
-        /** They are outdated until they are reprocessed. The change needs a major version, and is also held. */
+        /** They are outdated until they are reprocessed; for a key of the dataset, in all columns. It needs a major version, and is also held. */
         REPROCESS
     }
 
@@ -160,7 +160,7 @@ public final class ContractKey<T> {
 
     /** Its own sentence for a value, if it has one and the column has a value. */
     public Optional<Message> words(DatasetContract contract, String column) {
-        return valueOf(contract, column).flatMap(any -> words).map(sentence -> sentence.apply(contract, column));
+        return words.filter(any -> isSetIn(contract, column)).map(sentence -> sentence.apply(contract, column));
     }
 
     public boolean isSource() {
@@ -174,6 +174,11 @@ public final class ContractKey<T> {
     /** Whether a contract has another value than the default. */
     public boolean isSetIn(DatasetContract contract) {
         return !contract.get(this).equals(defaultValue);
+    }
+
+    /** Whether a column has this key of columns. */
+    public boolean isSetIn(DatasetContract contract, String column) {
+        return valueOf(contract, column).isPresent();
     }
 
     /** Whether two contracts give a column different values. A key of the dataset ignores the column. */

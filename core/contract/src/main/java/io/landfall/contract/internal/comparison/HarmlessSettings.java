@@ -1,6 +1,6 @@
 package io.landfall.contract.internal.comparison;
 
-import io.landfall.contract.dataset.ContractKey;
+import io.landfall.contract.dataset.ContractKey.OnChange;
 import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.KeyValues;
 import io.landfall.contract.internal.closing.Harmless;
@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /**
  * Compares contracts without the parts that are known to leave closed periods alone: components that are {@link Harmless}, and keys
- * that keep rows. Most act only when a file is read, which is a change of its own. {@link ClosedRules} looks closer at columns, senders and totals.
+ * that keep rows. Most act only when a file is read, which is a change of its own. {@link ClosedRules} looks closer at columns, senders,
+ * totals, and keys that need reprocessing.
  */
 final class HarmlessSettings {
     private HarmlessSettings() {}
@@ -28,7 +29,9 @@ final class HarmlessSettings {
             return otherDifferences(one.get(), other.get());
         }
         if (old instanceof KeyValues one && now instanceof KeyValues other) {
-            return ContractKeys.where(key -> isHeld(key) && !one.get(key).equals(other.get(key))).stream()
+            return ContractKeys.where(key -> key.onChange() == OnChange.HOLD_IF_CLOSED
+                            && !one.get(key).equals(other.get(key)))
+                    .stream()
                     .map(key -> "." + key.property())
                     .toList();
         }
@@ -45,15 +48,6 @@ final class HarmlessSettings {
             }
         }
         return paths;
-    }
-
-    /** If a key of a column needs reprocessing, {@link ClosedRules} holds it for the columns that have stored rows. */
-    private static boolean isHeld(ContractKey<?> key) {
-        return switch (key.onChange()) {
-            case KEEP_ROWS -> false;
-            case HOLD_IF_CLOSED -> true;
-            case REPROCESS -> !key.isOfColumn();
-        };
     }
 
     private static Object value(RecordComponent part, Object whole) {

@@ -75,7 +75,7 @@ public final class OlderContracts {
         return lookups.outdate(rows, datasets);
     }
 
-    /** Whether the contract with a hash gave a column another type, unit or formula. */
+    /** Whether the contract with a hash gave a column another type, unit or formula, or changed a key that needs reprocessing. */
     public boolean differs(String sha256, DatasetContract today, String column) {
         return unsupported.contains(sha256)
                 || find(sha256).filter(older -> differs(older, today, column)).isPresent();
@@ -132,8 +132,7 @@ public final class OlderContracts {
     private static boolean hasOtherDefinition(DatasetContract older, DatasetContract today, String column) {
         return hasOtherScale(older, today, column)
                 || (older.indexOf(column) >= 0
-                        && ContractKeys.REPROCESSED.stream()
-                                .anyMatch(key -> key.isOfColumn() && key.differs(older, today, column)))
+                        && ContractKeys.REPROCESSED.stream().anyMatch(key -> key.differs(older, today, column)))
                 || !formula(older, column).equals(formula(today, column))
                 || !older.evaluation()
                         .definitionOf(column)
