@@ -235,7 +235,7 @@ final class Admission {
         return doubts.about(id, trial, found);
     }
 
-    /** If B is amber about A, and A is edited, the doubt stays at B. Asked at the edit, the same answer would let the other file win. */
+    /** If B is amber about A, and A is edited, the doubt stays at B. At the edit, the same answer would let the other file win. */
     private boolean keepsDoubtAtOther(Pending trial, Version edit, Finding finding) {
         boolean isOpen = doubts.isAmber(finding)
                 && !finding.isOnlyAccepted()
