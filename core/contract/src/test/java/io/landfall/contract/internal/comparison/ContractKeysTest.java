@@ -80,7 +80,7 @@ class ContractKeysTest {
                   - {property: landfall.ignoredColumns, value: []}
                 """;
         ReadingRules built = new ReadingRules(
-                ReadingRules.Mode.ASK,
+                read(SALES).reading().mode(),
                 List.of(),
                 Map.of(),
                 Map.of(),
