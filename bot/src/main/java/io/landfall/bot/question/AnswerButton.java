@@ -47,7 +47,7 @@ public final class AnswerButton implements ButtonAction {
         return action.matches(REOPEN + "-(file|all)")
                 ? Optional.of(
                         FileAddress.request(Verb.REOPEN, state.file()).with(Argument.ALL_FILES, action.endsWith("all")))
-                : ShownQuestion.arguments(state, action).map(arguments -> new Request(Verb.ANSWER, arguments));
+                : ShownQuestion.request(state, action);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.landfall.cli.combine;
 
+import io.landfall.contract.answer.Choices;
 import io.landfall.contract.internal.answer.KeptAnswer;
 import io.landfall.contract.internal.disk.Windows;
 import io.landfall.contract.internal.history.DatasetState;
@@ -33,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -305,10 +305,7 @@ final class Interview implements Questions {
                 && text.values().get("text") instanceof Message ofAnySheet) {
             answer = ofDraft.get(ofAnySheet.english());
         }
-        return Optional.ofNullable(answer)
-                .flatMap(value -> question.choices().stream()
-                        .filter(choice -> choice.value().equals(value))
-                        .findFirst());
+        return Optional.ofNullable(answer).flatMap(value -> Choices.withValue(question, value));
     }
 
     /** The hashes of the files that ask, by their names, and of the files that they are compared with. */
@@ -347,8 +344,7 @@ final class Interview implements Questions {
             if (typed.isEmpty()) {
                 return Optional.empty();
             }
-            Optional<Choice> chosen =
-                    typed.get().isEmpty() ? question.recommended() : meant(typed.get(), question.choices());
+            Optional<Choice> chosen = Choices.typed(question, typed.get());
             if (chosen.isPresent()) {
                 memory.add(subject.answered(chosen.get()));
                 terminal.complain("");
@@ -357,16 +353,6 @@ final class Interview implements Questions {
             terminal.complain("Type the number of an answer. " + (Windows.IS_HOST ? "Ctrl-Z" : "Ctrl-D")
                     + " leaves the remaining questions open, and Ctrl-C stops.");
         }
-    }
-
-    /** The answer with this number, or the only one that begins with these letters. */
-    private static Optional<Choice> meant(String typed, List<Choice> answers) {
-        int[] fitting = IntStream.range(0, answers.size())
-                .filter(i -> Character.isLetter(typed.charAt(0))
-                        ? answers.get(i).label().english().regionMatches(true, 0, typed, 0, typed.length())
-                        : typed.equals(String.valueOf(i + 1)))
-                .toArray();
-        return fitting.length == 1 ? Optional.of(answers.get(fitting[0])) : Optional.empty();
     }
 
     /** Reads a line. Empty after Ctrl-D, which ends all asking. */

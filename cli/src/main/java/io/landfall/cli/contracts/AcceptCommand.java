@@ -2,6 +2,7 @@ package io.landfall.cli.contracts;
 
 import io.landfall.cli.context.CommandContext;
 import io.landfall.cli.job.AnswerOptions;
+import io.landfall.contract.answer.Choices;
 import io.landfall.contract.answer.ProposalQuestion;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.event.EventData.CommandResult;
@@ -108,12 +109,9 @@ public final class AcceptCommand implements Callable<Integer> {
         while (true) {
             String line = Objects.toString(console.readLine("number, or Enter to leave it open: "), "")
                     .strip();
-            if (line.isEmpty()) {
-                return Optional.empty();
-            }
-            if (line.matches("[1-9]")
-                    && Integer.parseInt(line) <= question.choices().size()) {
-                return Optional.of(Integer.parseInt(line) - 1);
+            Optional<Integer> place = Choices.place(line, question.choices());
+            if (line.isEmpty() || place.isPresent()) {
+                return place;
             }
         }
     }

@@ -4,6 +4,7 @@ import io.landfall.cli.context.StatedOptions;
 import io.landfall.cli.context.ToolContext;
 import io.landfall.cli.context.VerbLine;
 import io.landfall.cli.context.WrongInputException;
+import io.landfall.contract.answer.Choices;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.reading.Question;
@@ -229,13 +230,7 @@ public final class DraftCommand implements Callable<Integer> {
         try {
             BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
             String line = in.readLine();
-            String answer = line == null ? "" : line.strip();
-            for (int i = 0; i < choices.size(); i++) {
-                if (answer.equals(String.valueOf(i + 1))) {
-                    return Optional.of(choices.get(i));
-                }
-            }
-            return question.recommended();
+            return Choices.numbered(question, line == null ? "" : line.strip()).or(question::recommended);
         } catch (IOException e) {
             return question.recommended(); // there is no one to answer
         }

@@ -166,13 +166,12 @@ public final class AnswerCommand implements Callable<Integer> {
                             .map(each -> "\n  --question " + OpenQuestion.shellWord(each.id()))
                             .collect(Collectors.joining()));
         }
-        List<Question.Choice> choices = open.get(0).question().choices();
-        int number = choice.matches("[1-9]") ? Integer.parseInt(choice) : Integer.MAX_VALUE;
-        Question.Choice meant = number <= choices.size()
-                ? choices.get(number - 1)
-                : Choices.find(open.get(0).question(), choice)
-                        .orElseThrow(() -> Refusal.wrongInput("'" + Terminal.plain(choice)
-                                + "' is no answer; give a number from 1 to " + choices.size()));
+        Question asked = open.get(0).question();
+        Question.Choice meant = Choices.numbered(asked, choice)
+                .or(() -> Choices.find(asked, choice))
+                .orElseThrow(() ->
+                        Refusal.wrongInput("'" + Terminal.plain(choice) + "' is no answer; give a number from 1 to "
+                                + asked.choices().size()));
         return Map.of("question", open.get(0).id(), "choice", Choices.argument(meant));
     }
 

@@ -1,7 +1,8 @@
 package io.landfall.job.control;
 
 import io.landfall.contract.answer.Choices;
-import io.landfall.contract.command.Verb;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
 import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.CommandResult;
 import io.landfall.contract.event.EventData.Outcome;
@@ -11,7 +12,6 @@ import io.landfall.contract.reading.Question;
 import io.landfall.job.direct.DirectJob;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -35,14 +35,8 @@ public final class DirectAnswers {
     private static Optional<Message> answer(
             DirectJob job, String dataset, Question question, Question.Choice choice, boolean lasting)
             throws IOException, InterruptedException {
-        Command command = new Command(
-                Verb.ANSWER.word(),
-                Map.of(
-                        "dataset", dataset,
-                        "question", question.id(),
-                        "choice", Choices.argument(choice),
-                        "lasting", String.valueOf(lasting)),
-                BY);
+        Request request = Choices.request(dataset, question, choice).with(Argument.LASTING, lasting);
+        Command command = new Command(request.verb().word(), request.arguments(), BY);
         String id = BY + "-" + UUID.randomUUID();
         StageEvent event = new StageEvent(id, id, BY, Instant.now(), 0, command);
         return job

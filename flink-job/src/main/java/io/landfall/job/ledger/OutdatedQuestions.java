@@ -72,12 +72,8 @@ final class OutdatedQuestions {
                 .claimAfter(
                         file,
                         "settled by the contract " + file.key(),
-                        entry -> new Terms(
-                                contract.sha256(),
-                                entry.corrections(),
-                                entry.allAnswers(),
-                                lasting.forFile(file.name()),
-                                false));
+                        entry ->
+                                Terms.anew(contract.sha256(), entry, entry.allAnswers(), lasting.forFile(file.name())));
     }
 
     private boolean isAnsweredBy(LedgerEntry entry, DatasetContract now) throws IOException {

@@ -71,12 +71,8 @@ public final class OutdatedRows {
                                 .filter(version -> paths.test(version.path()))
                                 .toList(),
                 COMMAND,
-                (version, entry) -> new Terms(
-                        contract.sha256(),
-                        entry.corrections(),
-                        entry.allAnswers(),
-                        lasting.forFile(version.name()),
-                        false));
+                (version, entry) ->
+                        Terms.anew(contract.sha256(), entry, entry.allAnswers(), lasting.forFile(version.name())));
     }
 
     private List<Claim> claim(List<Version> versions, String command, BiFunction<Version, LedgerEntry, Terms> terms)

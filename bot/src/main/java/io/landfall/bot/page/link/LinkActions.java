@@ -9,7 +9,6 @@ import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.file.FileView;
 import io.landfall.bot.state.file.SenderFiles.OwnFile;
-import io.landfall.contract.answer.Choices;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
@@ -85,10 +84,7 @@ public final class LinkActions implements WebFeature {
     private static Optional<Request> answer(Visit visit, OwnFile own) {
         return own.question()
                 .flatMap(asked -> Optional.ofNullable(visit.context().formParam("choice"))
-                        .flatMap(asked::chosen)
-                        .map(choice -> visit.request(Verb.ANSWER, own.view().file())
-                                .with(Argument.QUESTION, asked.question().id())
-                                .with(Argument.CHOICE, Choices.argument(choice))));
+                        .flatMap(name -> asked.request(name, false)));
     }
 
     private Handler change(BiFunction<Visit, OwnFile, Optional<Request>> command) {

@@ -1,6 +1,8 @@
 package io.landfall.bot.state.file;
 
 import io.landfall.contract.answer.Choices;
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
 import io.landfall.contract.internal.columns.CodeQuestion;
 import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.internal.history.Doubt;
@@ -9,9 +11,7 @@ import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -113,30 +113,26 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
         return choice(place) + (isDoubt() ? "" : shared ? "-all" : "-file") + (lasting ? "-lasting" : "");
     }
 
-    /** The arguments of the command that a button stands for; empty if the file does not offer it now. */
-    public static Optional<Map<String, String>> arguments(FileState state, String action) {
+    /** The command that a button stands for; empty if the file does not offer it now. */
+    public static Optional<Request> request(FileState state, String action) {
         Matcher parts = ACTION.matcher(action);
         if (state.question().isEmpty() || !parts.matches()) {
             return Optional.empty();
         }
-        ShownQuestion asked = new ShownQuestion(state, List.of(state.file()), 1, false);
-        return asked.chosen(parts.group(1)).map(choice -> {
-            Map<String, String> arguments = new TreeMap<>();
-            arguments.put("dataset", state.file().dataset());
-            arguments.put("question", asked.question().id());
-            arguments.put("choice", Choices.argument(choice));
-            if (!"all".equals(parts.group(2))) {
-                arguments.put("fileId", state.file().fileId());
-            }
-            if (parts.group(3) != null) {
-                arguments.put("lasting", "true");
-            }
-            return arguments;
-        });
+        return new ShownQuestion(state, List.of(state.file()), 1, false)
+                .request(parts.group(1), "all".equals(parts.group(2)))
+                .map(request -> parts.group(3) == null ? request : request.with(Argument.LASTING, true));
+    }
+
+    /** The command for the answer that {@link #choice} names so, for all files that wait with the question or for the first. */
+    public Optional<Request> request(String name, boolean isForAll) {
+        return chosen(name)
+                .map(choice -> Choices.request(file().dataset(), question(), choice))
+                .map(request -> isForAll ? request : request.with(Argument.FILE_ID, file().fileId()));
     }
 
     /** The answer that {@link #choice} names so. For a doubt, a number keeps the meaning that it had in release 1.1. */
-    public Optional<Question.Choice> chosen(String name) {
+    private Optional<Question.Choice> chosen(String name) {
         List<Question.Choice> choices = question().choices();
         List<String> numbered = question().kind() == Question.Kind.REPLACES
                 ? List.of("replace", "add", Question.REFUSE)

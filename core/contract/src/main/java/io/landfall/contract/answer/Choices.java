@@ -1,11 +1,15 @@
 package io.landfall.contract.answer;
 
+import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.command.Verb;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.reading.Question;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** How commands and events name the choices of a question. */
+/** Resolves what a person, a command or a stored answer gives into a choice, for files and drafts alike. Empty means that it names none. */
 public final class Choices {
     private static final int MAX_ARGUMENT_LENGTH = 500;
     private static final int MAX_CHOICES = 4;
@@ -21,11 +25,53 @@ public final class Choices {
         return beginning(choice.value(), MAX_ARGUMENT_LENGTH).strip();
     }
 
+    /** The command that gives an answer to all files that wait with its question. */
+    public static Request request(String dataset, Question question, Question.Choice choice) {
+        return Verb.ANSWER
+                .with(Argument.DATASET, dataset)
+                .with(Argument.QUESTION, question.id())
+                .with(Argument.CHOICE, argument(choice));
+    }
+
     /** The choice that a command means. */
     public static Optional<Question.Choice> find(Question question, String argument) {
         return question.choices().stream()
                 .filter(choice -> argument(choice).equals(argument))
                 .findFirst();
+    }
+
+    /** The choice that a stored answer means. */
+    public static Optional<Question.Choice> withValue(Question question, String value) {
+        return question.choices().stream()
+                .filter(choice -> choice.value().equals(value))
+                .findFirst();
+    }
+
+    /** The place, from 0, of the choice that a list shows with this number, from 1. */
+    public static Optional<Integer> place(String number, List<?> choices) {
+        return IntStream.range(0, choices.size())
+                .filter(place -> number.equals(String.valueOf(place + 1)))
+                .boxed()
+                .findFirst();
+    }
+
+    /** The choice that a list shows with this number. */
+    public static Optional<Question.Choice> numbered(Question question, String number) {
+        return place(number, question.choices()).map(question.choices()::get);
+    }
+
+    /** What a line at a prompt means: a number, the first letters of exactly one label, or the recommended choice if it is empty. */
+    public static Optional<Question.Choice> typed(Question question, String line) {
+        if (line.isEmpty()) {
+            return question.recommended();
+        }
+        if (!Character.isLetter(line.charAt(0))) {
+            return numbered(question, line);
+        }
+        List<Question.Choice> fitting = question.choices().stream()
+                .filter(choice -> choice.label().english().regionMatches(true, 0, line, 0, line.length()))
+                .toList();
+        return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
     }
 
     /** Whether a choice can hold for later files. No file is refused before someone has seen it. */

@@ -1,5 +1,6 @@
 package io.landfall.reading.decision;
 
+import io.landfall.contract.answer.Choices;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.mark.Mark;
@@ -223,7 +224,9 @@ public final class Decisions {
         }
         note(Message.of("reading.assumed")
                 .with("question", question.text())
-                .with("answer", choice(question, assumed).orElseThrow().label()));
+                .with(
+                        "answer",
+                        Choices.withValue(question, assumed).orElseThrow().label()));
         return assumed;
     }
 
@@ -236,7 +239,7 @@ public final class Decisions {
         if (kept.stream().anyMatch(questions -> questions.test(question))) {
             return Optional.of(KEEP);
         }
-        Optional<Choice> given = choice(question, answers.getOrDefault(question.id(), ""));
+        Optional<Choice> given = Choices.withValue(question, answers.getOrDefault(question.id(), ""));
         if (given.isEmpty()) {
             return Optional.empty();
         }
@@ -278,12 +281,6 @@ public final class Decisions {
         copy.keepsDeclared = keepsDeclared;
         copy.kept.addAll(kept);
         return copy.marked(marks);
-    }
-
-    private static Optional<Choice> choice(Question question, String value) {
-        return question.choices().stream()
-                .filter(choice -> choice.value().equals(value))
-                .findFirst();
     }
 
     /** Whether someone has answered a question. */

@@ -1,6 +1,5 @@
 package io.landfall.job.control.questions;
 
-import io.landfall.contract.answer.LastingAnswers;
 import io.landfall.contract.answer.LastingAnswers.Alias;
 import io.landfall.contract.answer.LastingAnswers.Lasting;
 import io.landfall.contract.command.Argument;
@@ -24,8 +23,9 @@ import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.ChosenFiles;
 import io.landfall.job.control.order.ClaimEach;
 import io.landfall.job.control.order.Order;
+import io.landfall.job.control.questions.AnswerQuestion.Given;
+import io.landfall.job.control.questions.KeepAnswers.Scope;
 import io.landfall.job.landing.CommandLog;
-import io.landfall.job.landing.generation.ReprocessFile.Terms;
 import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Clock;
@@ -33,29 +33,25 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Answers that say what a column of the dataset is: its other names, or that it holds codes. They change the contract, and release
  * every waiting file that they concern, whatever its question's id.
  */
 final class AnswerColumns {
-    private static final String PLAN = "columns";
     private static final String EDITED = "columns-edited";
 
     private final JobContracts contracts;
-    private final Hdfs hdfs;
+    private final ApplyContracts apply;
     private final CommandLog commands;
     private final KeepAnswers kept;
-    private final ClaimEach each;
-    private final Clock clock;
+    private final AnswerReading reading;
 
     /**
-     * What a command means. It is kept first, so that it is the same whenever the command is carried out again.
+     * What an answer changes.
      *
      * @param settled the ids of the questions that get the choice as their answer; other files ask what is still open
      * @param codes the columns that become text
@@ -69,13 +65,12 @@ final class AnswerColumns {
             List<String> leftOut,
             List<String> codes) {}
 
-    AnswerColumns(JobContracts contracts, Hdfs hdfs, KeepAnswers kept, ClaimEach each, Clock clock) {
+    AnswerColumns(JobContracts contracts, Hdfs hdfs, KeepAnswers kept, AnswerReading reading, Clock clock) {
         this.contracts = contracts;
-        this.hdfs = hdfs;
+        this.apply = new ApplyContracts(hdfs, clock);
         this.commands = new CommandLog(hdfs);
         this.kept = kept;
-        this.each = each;
-        this.clock = clock;
+        this.reading = reading;
     }
 
     /** Whether a command gives such an answer. A refusal, the wish for single questions, and matches for one file alone are answers like any other. */
@@ -92,39 +87,30 @@ final class AnswerColumns {
                         : isForAll && question.startsWith(Question.Kind.COLUMN.topic("") + "@"));
     }
 
-    Optional<Plan> planned(Order order) throws IOException {
-        return commands.read(order.id(), PLAN, Plan.class);
+    Plan plan(Order order, Given given) throws IOException, RefusedException {
+        return ColumnChoices.areAskedBy(given.question()) ? ofHeaders(order, given) : ofCodes(order, given);
     }
 
-    /** Plans an answer, given the newest entries of all files that wait. */
-    Plan plan(Order order, Question question, Question.Choice choice, List<LedgerEntry> waiting)
-            throws IOException, RefusedException {
-        Plan plan = ColumnChoices.areAskedBy(question)
-                ? ofHeaders(order, question, choice, waiting)
-                : ofCodes(order, question, choice, waiting);
-        return commands.keep(order.id(), PLAN, plan, Plan.class);
-    }
-
-    private Plan ofCodes(Order order, Question question, Question.Choice choice, List<LedgerEntry> waiting) {
+    private Plan ofCodes(Order order, Given given) {
+        Question question = given.question();
+        Question.Choice choice = given.choice();
         boolean areCodes = choice.value().equals(CodeQuestion.TEXT);
+        Message label = KeepAnswers.label(question.text(), choice.label());
         return new Plan(
-                waiting.stream()
-                        .filter(entry -> entry.question().map(Question::id).equals(Optional.of(question.id())))
-                        .limit(ChosenFiles.MOST)
-                        .map(LedgerEntry::file)
-                        .toList(),
+                AnswerReading.files(given.answered()),
                 areCodes ? List.of() : List.of(question.id()),
                 choice.value(),
                 choice.label(),
                 areCodes
                         ? List.of()
-                        : List.of(lasting(order, question, choice.value(), choice.label(), Optional.empty())),
+                        : List.of(kept.lasting(
+                                order, question.id(), Scope.DATASET, choice.value(), label, Optional.empty())),
                 List.of(),
                 areCodes ? List.of(question.subject()) : List.of());
     }
 
-    private Plan ofHeaders(Order order, Question question, Question.Choice choice, List<LedgerEntry> waiting)
-            throws IOException, RefusedException {
+    private Plan ofHeaders(Order order, Given given) throws IOException, RefusedException {
+        Question.Choice choice = given.choice();
         Optional<String> own = order.find(Argument.CHANGES);
         ColumnChoices chosen = ColumnChoices.parse(own.orElse(choice.value()))
                 .orElseThrow(() -> new RefusedException(Message.of("answer.no-matches")));
@@ -133,7 +119,7 @@ final class AnswerColumns {
                 Objects.requireNonNull(contracts.latest().byDataset().get(order.dataset(contracts)));
         List<FileRef> files = new ArrayList<>();
         Set<String> settled = new HashSet<>();
-        for (LedgerEntry entry : waiting) {
+        for (LedgerEntry entry : given.waiting()) {
             Set<String> unknown = entry.question()
                     .flatMap(ColumnChoices::proposedBy)
                     .map(ColumnChoices::named)
@@ -156,7 +142,8 @@ final class AnswerColumns {
             Message pair = Message.of("question.columns.pair")
                     .with("field", Order.shortened(rename.header()))
                     .with("column", column.source());
-            aliases.add(lasting(order, question, value, pair, Optional.of(new Alias(column.name(), rename.header()))));
+            Optional<Alias> alias = Optional.of(new Alias(column.name(), rename.header()));
+            aliases.add(kept.lasting(order, given.question().id(), Scope.DATASET, value, pair, alias));
         }
         return new Plan(
                 files,
@@ -182,40 +169,16 @@ final class AnswerColumns {
         }
     }
 
-    private Lasting lasting(Order order, Question question, String value, Message choice, Optional<Alias> alias) {
-        return new Lasting(
-                question.id(),
-                "",
-                value,
-                alias.isPresent()
-                        ? choice
-                        : Message.of("answer.given")
-                                .with("question", question.text())
-                                .with("choice", choice),
-                alias,
-                order.requestedBy(),
-                clock.instant());
-    }
-
     Answer carryOut(Order order, Plan plan) throws IOException, RefusedException {
-        String dataset = order.dataset(contracts);
         kept.add(order, plan.lasting());
         edit(order, plan);
-        String contract = order.latestContract(contracts);
-        LastingAnswers lasting = LastingAnswers.read(hdfs, dataset);
-        ClaimEach.Claimed claimed = each.again(order, plan.files(), waiting -> {
-            Map<String, String> answers = new TreeMap<>(waiting.allAnswers());
-            waiting.question()
-                    .map(Question::id)
-                    .filter(plan.settled()::contains)
-                    .ifPresent(id -> answers.put(id, plan.choice()));
-            return new Terms(
-                    contract,
-                    waiting.corrections(),
-                    answers,
-                    lasting.forFile(waiting.file().name()),
-                    false);
-        });
+        ClaimEach.Claimed claimed = reading.readAgain(
+                order,
+                plan.files(),
+                (waiting, answers) -> waiting.question()
+                        .map(Question::id)
+                        .filter(plan.settled()::contains)
+                        .ifPresent(id -> answers.put(id, plan.choice())));
         return claimed.answer(Message.of("answer.done")
                 .with("choice", plan.label())
                 .with("files", claimed.claims().size()));
@@ -227,7 +190,7 @@ final class AnswerColumns {
                 || commands.read(order.id(), EDITED, Boolean.class).isPresent()) {
             return;
         }
-        new ApplyContracts(hdfs, clock).edit(order.required(Argument.DATASET), order.requestedBy(), editor -> {
+        apply.edit(order.required(Argument.DATASET), order.requestedBy(), editor -> {
             List<Edit> edits = new ArrayList<>();
             plan.codes().forEach(column -> edits.add(Edit.of(column, Attribute.TYPE, "string")));
             if (!plan.leftOut().isEmpty()) {

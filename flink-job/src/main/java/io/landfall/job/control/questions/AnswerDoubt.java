@@ -1,7 +1,6 @@
 package io.landfall.job.control.questions;
 
 import io.landfall.contract.answer.LastingAnswers;
-import io.landfall.contract.answer.LastingAnswers.Lasting;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Outcome;
@@ -22,7 +21,7 @@ import io.landfall.history.decision.Step;
 import io.landfall.job.control.order.Answer;
 import io.landfall.job.control.order.Order;
 import io.landfall.job.control.order.OrderedChanges;
-import io.landfall.job.landing.CommandLog;
+import io.landfall.job.control.questions.KeepAnswers.Scope;
 import io.landfall.job.ledger.Commits;
 import io.landfall.job.ledger.KeepCorrections;
 import io.landfall.job.ledger.log.Committed;
@@ -35,8 +34,6 @@ import java.util.Optional;
 
 /** Answers the doubt of a waiting or amber version by a change, and takes such an answer back. */
 final class AnswerDoubt {
-    private static final String PLAN = "doubt";
-
     /** Begins the cause of the change that gives a lasting answer to other versions. It is not taken back for one of them. */
     private static final String FOR_OTHERS = "from now on ";
 
@@ -46,7 +43,6 @@ final class AnswerDoubt {
     private final Hdfs hdfs;
     private final Commits commits;
     private final OrderedChanges changes;
-    private final CommandLog commands;
     private final KeepAnswers kept;
     private final Clock clock;
 
@@ -54,7 +50,6 @@ final class AnswerDoubt {
         this.hdfs = hdfs;
         this.commits = Commits.of(hdfs);
         this.changes = new OrderedChanges(hdfs, clock);
-        this.commands = new CommandLog(hdfs);
         this.kept = kept;
         this.clock = clock;
     }
@@ -72,34 +67,23 @@ final class AnswerDoubt {
     /** Release 1.1 knows no answers for files that count, no lasting ones about other files, no single rows that end, and one version of a path. */
     private boolean isBeyondLedger(Order order) throws IOException {
         String choice = order.required(Argument.CHOICE);
-        boolean isAboutOwnPath = commits.read(
-                order.required(Argument.DATASET),
-                state -> order.find(Argument.QUESTION)
-                        .flatMap(Doubt::versionOf)
-                        .flatMap(state::version)
-                        .flatMap(version -> version.decision()
-                                .doubt()
-                                .filter(doubt -> state.versionsAt(version.path()).stream()
-                                        .map(Version::id)
-                                        .anyMatch(doubt.others()::contains)))
-                        .isPresent());
-        boolean isAmber = commits.read(
-                order.required(Argument.DATASET),
-                state -> order.find(Argument.QUESTION)
-                        .flatMap(Doubt::versionOf)
-                        .flatMap(state::version)
-                        .filter(version -> version.status() == Decision.Status.ACCEPTED
-                                && version.decision().doubt().isPresent())
-                        .isPresent());
-        return isAmber
+        return commits.read(
+                        order.required(Argument.DATASET),
+                        state -> doubted(order, state)
+                                .filter(version -> version.status() == Decision.Status.ACCEPTED
+                                        || (choice.equals(Doubt.Answer.ADD.word()) && isAboutOwnPath(version, state)))
+                                .isPresent())
                 || order.isOn(Argument.LASTING)
                 || choice.equals(Doubt.Answer.UPDATE.word())
-                || choice.equals(Doubt.Answer.KEEP.word())
-                || (isAboutOwnPath && choice.equals(Doubt.Answer.ADD.word()));
+                || choice.equals(Doubt.Answer.KEEP.word());
     }
 
-    Answer answer(Order order, DatasetContract contract) throws IOException, RefusedException {
-        Version asked = commands.once(order.id(), PLAN, Version.class, () -> asked(order));
+    private static boolean isAboutOwnPath(Version version, DatasetState state) {
+        List<String> others = version.decision().doubt().orElseThrow().others();
+        return state.versionsAt(version.path()).stream().map(Version::id).anyMatch(others::contains);
+    }
+
+    Answer carryOut(Order order, DatasetContract contract, Version asked) throws IOException, RefusedException {
         Doubt.Answer choice = Doubt.Answer.of(order.required(Argument.CHOICE)).orElseThrow();
         if (choice == Doubt.Answer.KEEP
                 && asked.decision().doubt().orElseThrow().question().id().equals(order.required(Argument.QUESTION))) {
@@ -142,32 +126,14 @@ final class AnswerDoubt {
                 List.of());
     }
 
-    private Version asked(Order order) throws IOException, RefusedException {
-        String dataset = order.required(Argument.DATASET);
-        String question = order.required(Argument.QUESTION);
-        Version version = commits.read(
-                        dataset, state -> Doubt.versionOf(question).flatMap(state::version))
-                .filter(found -> found.decision().doubt().isPresent() && isNamed(order, found))
-                .orElseThrow(
-                        () -> new RefusedException(Message.of("answer.not-open").with("dataset", dataset)));
-        Doubt doubt = version.decision().doubt().orElseThrow();
-        String choice = order.required(Argument.CHOICE);
-        List<String> offered =
-                doubt.options().stream().map(option -> option.answer().word()).toList();
-        if (Doubt.Answer.of(choice).isEmpty()
-                || (doubt.question().id().equals(question) && !offered.contains(choice))) {
-            throw new RefusedException(Message.of("answer.no-choice")
-                    .with("choice", Order.shortened(choice))
-                    .with("choices", offered));
-        }
-        if (order.isOn(Argument.LASTING)
-                && !doubt.canLast(Doubt.Answer.of(choice).orElseThrow())) {
-            throw new RefusedException(Message.of("answer.cannot-last"));
-        }
-        return version;
+    /** The version that the command's question names, if it has a doubt. */
+    static Optional<Version> doubted(Order order, DatasetState state) {
+        return Doubt.versionOf(order.required(Argument.QUESTION))
+                .flatMap(state::version)
+                .filter(version -> version.decision().doubt().isPresent());
     }
 
-    private static boolean isNamed(Order order, Version version) {
+    static boolean isNamed(Order order, Version version) {
         return order.find(Argument.FILE_ID)
                 .map(path -> path.equals(version.path())
                         || path.equals(version.stored().file().fileId()))
@@ -178,20 +144,10 @@ final class AnswerDoubt {
     private Answer makeLasting(Order order, DatasetContract contract, Version asked, Doubt.Answer choice)
             throws IOException, RefusedException {
         Doubt doubt = asked.decision().doubt().orElseThrow();
-        Optional<String> sender = Optional.of(asked.sender()).filter(id -> !id.isEmpty());
-        kept.add(
-                order,
-                List.of(new Lasting(
-                        LastingDoubts.question(doubt.topic()),
-                        sender.isPresent() ? "" : LastingAnswers.folderOf(asked.name()),
-                        choice.word(),
-                        Message.of("answer.given")
-                                .with("question", doubt.text())
-                                .with("choice", choice.label()),
-                        Optional.empty(),
-                        order.requestedBy(),
-                        clock.instant(),
-                        sender)));
+        Scope scope = Scope.of(asked.name(), Optional.of(asked.sender()).filter(id -> !id.isEmpty()));
+        Message label = KeepAnswers.label(doubt.text(), choice.label());
+        String question = LastingDoubts.question(doubt.topic());
+        kept.add(order, List.of(kept.lasting(order, question, scope, choice.word(), label, Optional.empty())));
         LastingAnswers all = LastingAnswers.read(hdfs, contract.dataset());
         Message done = Message.of("answer.lasting-doubt").with("choice", choice.label());
         Change.Cause cause =

@@ -16,6 +16,7 @@ import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 
 /** The only writer of lasting answers. Each command changes them once, so that its replay does not undo a later one. */
 public final class KeepAnswers {
@@ -24,11 +25,33 @@ public final class KeepAnswers {
     private final Hdfs hdfs;
     private final CommandLog commands;
     private final ApplyContracts contracts;
+    private final Clock clock;
 
     public KeepAnswers(Hdfs hdfs, Clock clock) {
         this.hdfs = hdfs;
         this.commands = new CommandLog(hdfs);
         this.contracts = new ApplyContracts(hdfs, clock);
+        this.clock = clock;
+    }
+
+    /** The files that a lasting answer holds for: those of a sender, or else those of a folder. */
+    record Scope(String folder, Optional<String> sender) {
+        /** For answers about the columns of the dataset. */
+        static final Scope DATASET = new Scope("", Optional.empty());
+
+        static Scope of(String fileName, Optional<String> senderId) {
+            return new Scope(senderId.isPresent() ? "" : LastingAnswers.folderOf(fileName), senderId);
+        }
+    }
+
+    /** An answer that the sender of a command gives now, for {@link #add}. */
+    Lasting lasting(Order order, String question, Scope scope, String choice, Message label, Optional<Alias> alias) {
+        return new Lasting(
+                question, scope.folder(), choice, label, alias, order.requestedBy(), clock.instant(), scope.sender());
+    }
+
+    static Message label(Message question, Message choice) {
+        return Message.of("answer.given").with("question", question).with("choice", choice);
     }
 
     /** Adds answers, and puts their aliases and file patterns into force. */

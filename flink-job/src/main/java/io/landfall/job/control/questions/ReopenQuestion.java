@@ -71,13 +71,12 @@ public final class ReopenQuestion implements Handler {
         String contract = order.latestContract(contracts);
         LastingAnswers lasting = LastingAnswers.read(hdfs, dataset);
         Senders senders = contracts.of(dataset).orElseThrow().senders();
-        Function<LedgerEntry, Terms> terms = entry -> new Terms(
+        Function<LedgerEntry, Terms> terms = entry -> Terms.anew(
                 contract,
-                entry.corrections(),
+                entry,
                 plan.othersOf(entry.allAnswers()),
                 plan.othersOf(
-                        LastingAnswers.forSender(lasting.forFile(entry.file().name()), entry.sender(), senders)),
-                false);
+                        LastingAnswers.forSender(lasting.forFile(entry.file().name()), entry.sender(), senders)));
         ClaimEach.Claimed claimed = each.again(order, plan.files(), terms);
         List<Message> words = new ArrayList<>();
         for (String pattern : new LastingAnswers(plan.lasting()).patterns()) {

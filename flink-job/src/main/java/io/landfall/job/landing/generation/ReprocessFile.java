@@ -85,6 +85,12 @@ public final class ReprocessFile {
             return new Terms(entry.contractSha256(), entry.corrections(), answers, Map.of(), true);
         }
 
+        /** For a new search of an entry's layout, with these answers. Its corrections stay. */
+        public static Terms anew(
+                String contract, LedgerEntry entry, Map<String, String> answers, Map<String, String> lasting) {
+            return new Terms(contract, entry.corrections(), answers, lasting, false);
+        }
+
         /** Those of an entry, but for the corrections. */
         public static Terms of(LedgerEntry entry, Optional<KeptCompanion> corrections) {
             return new Terms(entry.contractSha256(), corrections, entry.allAnswers(), Map.of(), true);
