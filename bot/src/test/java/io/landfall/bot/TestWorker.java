@@ -30,8 +30,8 @@ final class TestWorker implements Worker {
     }
 
     TestWorker() {
-        answer(UnpackRequest.class, UnpackRequest::unpack);
-        answer(UnzipFormRequest.class, UnzipFormRequest::unzip);
+        answer(UnpackRequest.class, UnpackRequest::carryOut);
+        answer(UnzipFormRequest.class, UnzipFormRequest::carryOut);
     }
 
     <A, R extends WorkerRequest<A>> void answer(Class<R> kind, Answering<R, A> answering) {

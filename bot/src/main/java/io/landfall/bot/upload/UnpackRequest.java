@@ -3,7 +3,6 @@ package io.landfall.bot.upload;
 import io.landfall.contract.layout.InboxNames;
 import io.landfall.contract.text.UntrustedText;
 import io.landfall.drafting.worker.WorkerRequest;
-import io.landfall.rows.hdfs.Hdfs;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * @param into a folder below the inbox, with a slash at its end
  */
 public record UnpackRequest(File root, String sentinel, List<File> disks, String zipPath, String into)
-        implements WorkerRequest<UnpackRequest.Unpacked> {
+        implements WorkerRequest.Local<UnpackRequest.Unpacked> {
     private static final Logger LOG = LoggerFactory.getLogger(UnpackRequest.class);
     private static final long MAX_BYTES = 4L << 30;
     private static final long MAX_EXPANSION = 1_000;
@@ -69,12 +68,7 @@ public record UnpackRequest(File root, String sentinel, List<File> disks, String
     }
 
     @Override
-    public Unpacked carryOut(Hdfs hdfs) throws IOException {
-        return unpack();
-    }
-
-    /** Does the work, which needs no HDFS. */
-    public Unpacked unpack() throws IOException {
+    public Unpacked carryOut() throws IOException {
         InboxFolder inbox =
                 new InboxFolder(root.toPath(), sentinel, name -> name, new FreeSpace(disks), (path, staged) -> {});
         try {

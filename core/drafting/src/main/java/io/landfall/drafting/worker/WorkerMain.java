@@ -62,7 +62,9 @@ public final class WorkerMain {
             WorkerRequest<?> request = Json.read(
                     Files.readAllBytes(home.resolve(REQUEST)),
                     Class.forName(type).asSubclass(WorkerRequest.class));
-            publish(ANSWER, request.carryOut(hdfs()));
+            publish(
+                    ANSWER,
+                    request instanceof WorkerRequest.Local<?> local ? local.carryOut() : request.carryOut(hdfs()));
         } catch (NoAnswerException e) {
             publish(PROBLEM, new Problem(e.coded(), ""));
         } catch (InvalidEditException e) {

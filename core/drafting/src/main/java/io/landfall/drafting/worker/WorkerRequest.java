@@ -26,6 +26,16 @@ public interface WorkerRequest<A> {
      */
     A carryOut(Hdfs hdfs) throws IOException, NoAnswerException;
 
+    /** A request that needs no HDFS, and so can be declared in the bot. */
+    interface Local<A> extends WorkerRequest<A> {
+        A carryOut() throws IOException, NoAnswerException;
+
+        @Override
+        default A carryOut(Hdfs hdfs) throws IOException, NoAnswerException {
+            return carryOut();
+        }
+    }
+
     /** The worker is killed after this much processor time. */
     default Duration timeLimit() {
         return Duration.ofMinutes(2);
