@@ -7,11 +7,13 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.columns.Growth;
 import io.landfall.drafting.draft.ContractDraft;
 import io.landfall.drafting.sample.ChosenAnswers;
 import io.landfall.drafting.trial.ContractTrial;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.format.source.BytesOriginal;
+import io.landfall.reading.landed.Inspection;
 import io.landfall.rows.inspection.InspectContent;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +28,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.apache.poi.ss.formula.DataValidationEvaluator;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.Sheet;
@@ -137,6 +141,7 @@ class TemplateWorkbookTest {
     @ValueSource(
             strings = {
                 "reading: ask",
+                "reading: ask & series: {kind: additions}",
                 "format: csv",
                 "format: xlsx",
                 "format: json-lines",
@@ -192,6 +197,42 @@ class TemplateWorkbookTest {
 
         assertThat(stored(trial(contract, out.toByteArray())))
                 .containsExactly("Oil, gas|01|17|North|2026-02-28", "Rent|02|40|North|2026-02-28");
+    }
+
+    @Test
+    void aSeriesGainsAColumnThatASenderAddedToTheTemplate() throws IOException {
+        DatasetContract contract = contract(ANY_NAME, "reading: ask", "series: {kind: additions}");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (XSSFWorkbook book = new XSSFWorkbook(new ByteArrayInputStream(filled(contract, ROW, 1)))) {
+            book.getSheetAt(0).getRow(0).createCell(ROW.size()).setCellValue("Discount");
+            book.getSheetAt(0).getRow(1).createCell(ROW.size()).setCellValue(15);
+            book.write(out);
+        }
+
+        Inspection found = new InspectContent(contract, Long.MAX_VALUE).inspect(new BytesOriginal(out.toByteArray()));
+
+        assertThat(found.growth()).extracting(Growth::subject).containsExactly("Discount");
+    }
+
+    @Test
+    void anEmptyTemplateInAZipLeavesTheMarksToTheOtherFiles() throws IOException {
+        DatasetContract contract = ContractReader.read("sales", """
+                {apiVersion: v3.1.0, kind: DataContract, id: sales, version: 1.0.0, status: active, schema: [{name: rows, properties: [
+                  {name: item, logicalType: string}, {name: amount, logicalType: integer}]}],
+                 customProperties: [{property: landfall.filePattern, value: '*'}, {property: landfall.reading, value: ask},
+                  {property: landfall.marks, value: [{mark: no-data, like: {starts: Sample}}]}]}
+                """.getBytes(StandardCharsets.UTF_8));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (XSSFWorkbook book = template(contract);
+                ZipOutputStream zip = new ZipOutputStream(out)) {
+            book.getSheetAt(0).removeRow(book.getSheetAt(0).getRow(0));
+            zip.putNextEntry(new ZipEntry("blank.xlsx"));
+            book.write(zip);
+            zip.putNextEntry(new ZipEntry("sales.csv"));
+            zip.write("item,amount\nTea,17\nSample,5\nRice,40\n".getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertThat(stored(trial(contract, out.toByteArray()))).containsExactly("Tea|17", "Rice|40");
     }
 
     @Test

@@ -88,6 +88,7 @@ public final class TemplateLayout {
                 contract.report(),
                 new ReadingRules(reading.mode(), reading.fromSheet(), reading.unpivot(), reading.replacements(), keys),
                 contract.senders(),
-                contract.overview());
+                contract.overview(),
+                contract.series());
     }
 }

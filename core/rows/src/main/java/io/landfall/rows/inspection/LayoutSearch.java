@@ -153,8 +153,12 @@ final class LayoutSearch {
                 && book.sheets().stream().anyMatch(sheet -> sheet.name().equals(TemplateLayout.LISTS));
         BookFinder finder =
                 new BookFinder(terms(isTemplate ? TemplateLayout.declaredIn(contract) : contract, decisions));
-        List<Table> found = finder.tables(entry.number(), book);
-        decisions.under(contract); // the terms of a template end with it
+        List<Table> found;
+        try {
+            found = finder.tables(entry.number(), book);
+        } finally {
+            decisions.under(contract); // the terms of a template end with it, also if it is refused
+        }
         for (Table table : found) {
             addRecords(entry, format, table);
         }
