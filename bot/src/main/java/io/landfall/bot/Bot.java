@@ -177,13 +177,11 @@ final class Bot implements AutoCloseable {
         return answerUpdates;
     }
 
-    /** Sends through this messenger. */
     SendMessages sendMessages(Messenger messenger) {
         List<DeliveryReaction> reactions = List.of(parts.deliveries, parts.rejectsButton);
         return new SendMessages(parts.database, parts.messages, parts.chats, messenger, reactions, parts.clock);
     }
 
-    /** Publishes events through this publisher. */
     PublishEvents publishEvents(EventTarget publisher) {
         return new PublishEvents(parts.database, parts.events, publisher, parts.clock);
     }
@@ -226,7 +224,6 @@ final class Bot implements AutoCloseable {
      * Begins to talk.
      *
      * @param sent gives the files that people send
-     * @param userName the bot's user name
      */
     void talk(Messenger messenger, FileSource sent, String userName) {
         parts.userName = userName;

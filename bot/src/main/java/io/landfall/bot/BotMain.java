@@ -186,7 +186,6 @@ public final class BotMain {
         return true;
     }
 
-    /** A question to Telegram. */
     @FunctionalInterface
     private interface Question<T> {
         T ask() throws TokenRefusedException, UnreachableException;

@@ -25,7 +25,6 @@ import java.util.function.Supplier;
  * What the bot is set to.
  *
  * @param token the bot's token, empty without Telegram; a secret
- * @param api the Bot API
  * @param allowed user ids of the people who may use it
  * @param chats ids of the chats that receive a message for each file
  * @param language of chats where no one chose one, and of mails

@@ -67,7 +67,6 @@ public final class CommandTree {
         this.available = Needs.INSTALLATION;
     }
 
-    /** All verbs. */
     public CommandTree(LocalContext local) {
         this.context = local.commands();
         this.local = local;

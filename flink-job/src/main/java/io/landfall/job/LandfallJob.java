@@ -33,7 +33,6 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /** Wires the job: settings from the environment, connectors, the graph, execute. */
 public final class LandfallJob {
-    /** The job's name in Flink. */
     public static final String NAME = "landfall";
 
     private LandfallJob() {}

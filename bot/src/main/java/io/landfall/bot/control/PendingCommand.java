@@ -15,7 +15,6 @@ import java.util.Optional;
  * @param subject the command as it was typed, or the title of the dataset of a report; external text
  * @param reportPeriod the days of a report; empty for other commands
  * @param ready whether the documents of a report exist
- * @param outcome the outcome
  * @param message details of the outcome; external text
  * @param table what the chat gets when it is done
  */

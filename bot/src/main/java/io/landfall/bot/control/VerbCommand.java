@@ -29,7 +29,6 @@ public final class VerbCommand implements BotCommand {
         this.commands = commands;
     }
 
-    /** All of them. */
     public static List<BotCommand> all(Datasets datasets, PendingCommands commands) {
         return Verb.all(Verb.Trait.CHAT).stream()
                 .map(verb -> (BotCommand) new VerbCommand(verb, datasets, commands))

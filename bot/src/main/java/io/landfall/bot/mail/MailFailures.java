@@ -35,7 +35,6 @@ public final class MailFailures {
      * @param until when the pause of all mail ends
      */
     public record Failure(String address, String reason, String key, Optional<Instant> until) {
-        /** Whether mail to an address is affected. */
         public boolean affects(String other) {
             return !other.isEmpty() && (address.equals(ALL) || address.equals(other));
         }
@@ -69,7 +68,6 @@ public final class MailFailures {
         return transaction.update("delete from mail_failure where address = ?", address) > 0;
     }
 
-    /** The texts in the language of mails. */
     Texts texts() {
         return messages.texts();
     }

@@ -115,7 +115,6 @@ public final class OpenQuestions {
         }
     }
 
-    /** The message of a question. */
     public Content.Text text(ShownQuestion asked, Texts texts) {
         return QuestionText.of(asked, datasets.title(asked.file().dataset()), texts);
     }

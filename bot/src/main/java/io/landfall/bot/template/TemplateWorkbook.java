@@ -85,7 +85,6 @@ public final class TemplateWorkbook {
         return globs.stream().anyMatch(glob -> Glob.of(glob).matches(name));
     }
 
-    /** Writes the workbook. */
     public void writeTo(OutputStream out) throws IOException {
         try (XSSFWorkbook book = new XSSFWorkbook()) {
             book.getProperties().getCoreProperties().setCreator("Landfall");

@@ -22,7 +22,6 @@ public final class HtmlText {
     private final Texts texts;
     private final StringBuilder markup = new StringBuilder();
 
-    /** Begins a message in a language. */
     public HtmlText(Texts texts) {
         this.texts = texts;
     }
@@ -43,7 +42,6 @@ public final class HtmlText {
         return this;
     }
 
-    /** Names that one can choose from. */
     public HtmlText choices(List<String> names) {
         say("there-are");
         for (int i = 0; i < Math.min(names.size(), MOST_CHOICES); i++) {
@@ -123,13 +121,11 @@ public final class HtmlText {
         return tagged("pre", String.join("\n", lines));
     }
 
-    /** Ends the line. */
     public HtmlText line() {
         markup.append('\n');
         return this;
     }
 
-    /** The markup. */
     public String markup() {
         return markup.toString().strip();
     }

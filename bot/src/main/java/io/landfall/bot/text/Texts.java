@@ -51,7 +51,6 @@ public final class Texts {
         return new Texts(LANGUAGES.contains(language) ? language : LANGUAGES.get(0));
     }
 
-    /** The language's tag. */
     public String language() {
         return locale.toLanguageTag();
     }

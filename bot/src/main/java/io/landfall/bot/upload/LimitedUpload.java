@@ -18,7 +18,6 @@ public final class LimitedUpload extends InputStream {
         this.atEnd = atEnd;
     }
 
-    /** Refuses a length above a limit. */
     public static void checkSize(long bytes, int maxMegabytes) throws RefusedUploadException {
         if (bytes > (long) maxMegabytes << 20) {
             throw new RefusedUploadException(Reason.LARGE, maxMegabytes);

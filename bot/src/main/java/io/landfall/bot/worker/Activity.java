@@ -19,7 +19,6 @@ public final class Activity {
     private final Set<Signal> slowed = new HashSet<>();
     private Instant last;
 
-    /** Takes the clock by which threads wait. */
     public Activity(InstantSource clock) {
         this.clock = clock;
         this.last = clock.instant();

@@ -59,7 +59,6 @@ final class CombineFolder {
     /** Why earlier results may have the only copy of some rows. */
     private final Map<Path, String> irreplaceable = new HashMap<>();
 
-    /** A contract, and the files that it is for. */
     private record Plan(Document contract, Set<String> files) {}
 
     CombineFolder(Path folder, String hdfs, Interview interview, Optional<Review> review, ProgressLine progress) {

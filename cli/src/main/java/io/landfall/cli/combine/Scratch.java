@@ -38,7 +38,6 @@ final class Scratch implements AutoCloseable {
         return work;
     }
 
-    /** Writes a file. */
     interface Writing {
         void to(Path file) throws IOException;
     }
@@ -66,7 +65,6 @@ final class Scratch implements AutoCloseable {
         }
     }
 
-    /** Deletes a result that is outdated. */
     void delete(Path file) throws IOException {
         try {
             Windows.patiently(() -> Files.deleteIfExists(file));

@@ -18,7 +18,6 @@ final class WatchTool {
     private final ToolContext context;
     private final Path contract;
 
-    /** Watches a contract's file. */
     WatchTool(ToolContext context, Path contract) {
         this.context = context;
         this.contract = contract;

@@ -3,8 +3,6 @@ package io.landfall.cli.demo;
 /**
  * A sample in the inbox.
  *
- * @param dataset its dataset
- * @param fileId its id
  * @param name its name in the dataset's folder
  * @param generation the first generation that holds this content: what the demonstration waits for
  * @param getsReport whether its contract asks for a report when it is sealed

@@ -30,7 +30,6 @@ public final class Demonstration {
     private final OfficeSamples offices;
     private volatile List<FileProgress> files = List.of();
 
-    /** A demonstration on one system. */
     public Demonstration(LandfallSystem system, Terminal terminal) {
         this.system = system;
         this.terminal = terminal;

@@ -74,7 +74,6 @@ final class FileProgress {
                 && reached.add(Milestone.DELIVERED);
     }
 
-    /** Which file. */
     DemoFile sample() {
         return sample;
     }

@@ -80,7 +80,6 @@ final class QueryFile {
         return types;
     }
 
-    /** A path as a text in SQL. */
     static String literal(Path file) {
         return "'" + file.toAbsolutePath().toString().replace("'", "''") + "'";
     }

@@ -38,7 +38,6 @@ public final class JobCommand implements Callable<Integer> {
         this.verb = verb;
     }
 
-    /** The command for picocli. */
     public static CommandSpec of(CommandContext context, Verb verb) {
         JobCommand command = new JobCommand(context, verb);
         CommandSpec spec = CommandSpec.wrapWithoutInspection(command).name(verb.word());

@@ -70,7 +70,6 @@ public final class Audit {
                 new Check(Check.Kind.NOTHING_LEFT_BEHIND, Check.State.HOLDS));
     }
 
-    /** Audits a table. */
     public void add(AuditedTable table) throws IOException {
         TableAudit audit = new TableAudit(table);
         tables.stream()

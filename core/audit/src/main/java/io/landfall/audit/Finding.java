@@ -49,7 +49,6 @@ public record Finding(Kind kind, int entry, String sheet, List<Long> lines, Mess
         this(kind, 0, "", lines, text);
     }
 
-    /** The failed check. */
     public Check check() {
         return new Check(kind.check(), Check.State.FAILS, text);
     }

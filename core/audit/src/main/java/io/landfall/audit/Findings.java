@@ -16,7 +16,6 @@ public record Findings(List<Finding> faults, List<Check> checks, Statement state
         checks = List.copyOf(checks);
     }
 
-    /** The faults of some kinds. */
     public List<Finding> of(Finding.Kind... kinds) {
         return faults.stream()
                 .filter(fault -> List.of(kinds).contains(fault.kind()))

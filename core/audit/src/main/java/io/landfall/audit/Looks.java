@@ -44,7 +44,6 @@ final class Looks {
         this.withDigits = new int[fields.size()];
     }
 
-    /** Takes a stored row. */
     void add(Row row) {
         Look look = of(row, false);
         haveDerivedWords |= rows < USUAL && hasDerivedWord(row);

@@ -25,7 +25,6 @@ public record RowTally(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<End> ends,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Double> sums) {
 
-    /** Of no rows. */
     public static final RowTally NONE = new RowTally(List.of(), List.of(), List.of());
 
     /** A broken file may have a fault in every batch. */

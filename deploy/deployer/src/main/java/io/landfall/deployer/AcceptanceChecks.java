@@ -49,10 +49,8 @@ final class AcceptanceChecks {
 
     /** The result so far. */
     sealed interface Verdict {
-        /** All checks are passed. */
         record Passed(Message message) implements Verdict {}
 
-        /** One has failed. */
         record Failed(Message reason) implements Verdict {}
 
         /** Not all yet. */

@@ -29,7 +29,6 @@ public final class Connections {
         this.kafka = kafka;
     }
 
-    /** Flink's REST API. */
     public FlinkRest flink() {
         return flink;
     }
@@ -39,7 +38,6 @@ public final class Connections {
         return webHdfs;
     }
 
-    /** Kafka's bootstrap servers. */
     public String kafka() {
         return kafka;
     }

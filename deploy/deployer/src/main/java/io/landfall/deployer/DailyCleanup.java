@@ -16,7 +16,6 @@ final class DailyCleanup {
     private final DeployerKafkaClient client;
     private LocalDate requested = LocalDate.MIN;
 
-    /** Sends its commands with this client. */
     DailyCleanup(DeployerKafkaClient client) {
         this.client = client;
     }

@@ -92,7 +92,6 @@ final class DeployerService {
         this.clock = clock;
     }
 
-    /** Runs the loop once. */
     void runOnce() throws IOException, InterruptedException, StartException {
         if (migration.isPending(
                 log.read().stream().map(step -> step.result().release()).toList())) {

@@ -134,12 +134,10 @@ public record Deployment(
         return step == DeploymentStep.KEPT ? wanted : before;
     }
 
-    /** When a step was reached. */
     public Optional<Instant> at(DeploymentStep reached) {
         return Optional.ofNullable(times.get(reached));
     }
 
-    /** Since its last step. */
     Duration sinceStep(Instant now) {
         return Duration.between(times.getOrDefault(step, now), now);
     }

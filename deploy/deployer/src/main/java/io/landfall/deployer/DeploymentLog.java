@@ -25,7 +25,6 @@ public final class DeploymentLog {
     private final WebHdfs hdfs;
     private final List<Deployment> known = new ArrayList<>();
 
-    /** The log on this HDFS. */
     public DeploymentLog(WebHdfs hdfs) {
         this.hdfs = hdfs;
     }
@@ -58,7 +57,6 @@ public final class DeploymentLog {
         return known.stream().filter(step -> step.number() > number).toList();
     }
 
-    /** Whether a command was taken. */
     boolean has(String commandId) {
         return known.stream().anyMatch(step -> step.commandId().equals(commandId));
     }

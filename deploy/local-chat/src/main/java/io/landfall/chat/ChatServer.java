@@ -112,7 +112,6 @@ public final class ChatServer implements Closeable {
         }
     }
 
-    /** The port that it listens on. */
     public int port() {
         return server.getAddress().getPort();
     }
@@ -122,12 +121,10 @@ public final class ChatServer implements Closeable {
         return URI.create("http://" + host + ":" + port() + "/");
     }
 
-    /** Sends a message to the bot as one of the users. */
     public Message sendAsUser(long userId, String text) {
         return perform(() -> room.sendAsUser(userId, text));
     }
 
-    /** Sends a file to the bot as one of the users. */
     public Message sendAsUser(long userId, String name, byte[] content) {
         return perform(() -> {
             Path incoming = Files.write(room.incomingFile(), content);

@@ -29,7 +29,6 @@ public sealed interface ArrivalNotice extends Serializable {
         return Layout.NO_DATASET;
     }
 
-    /** Settled files in it. */
     default List<SettledFile> settled() {
         return List.of();
     }
@@ -38,7 +37,6 @@ public sealed interface ArrivalNotice extends Serializable {
      * A file that has stopped changing and is complete as far as can be seen. Dataset, name, size, time and companions
      * name a version of it.
      *
-     * @param dataset its dataset
      * @param contract SHA-256 of the contract that it was found under, and is processed under
      * @param name path below {@code inbox/<dataset>/}, with {@code /}; external text
      * @param bytes length
@@ -119,7 +117,6 @@ public sealed interface ArrivalNotice extends Serializable {
     /**
      * A file that has stopped changing and is not accepted yet. Reported once for each version and reason.
      *
-     * @param dataset its dataset
      * @param name path below {@code inbox/<dataset>/}
      * @param bytes length
      * @param modified time of its last change

@@ -67,7 +67,6 @@ final class FileCompleteness {
     private record AttachedFiles(
             Optional<Found> checksum, List<PresentCompanion> companions, List<String> missing, boolean missesChecksum) {
 
-        /** All existing files. */
         List<Found> all() {
             List<Found> all = new ArrayList<>(
                     companions.stream().map(PresentCompanion::file).toList());

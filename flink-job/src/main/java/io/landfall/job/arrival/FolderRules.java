@@ -157,7 +157,6 @@ public final class FolderRules {
         return shape;
     }
 
-    /** Whether the dataset declares companions. */
     boolean hasCompanions() {
         return !arrival.companions().isEmpty();
     }

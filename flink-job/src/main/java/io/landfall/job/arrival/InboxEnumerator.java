@@ -78,7 +78,6 @@ final class InboxEnumerator implements SplitEnumerator<InboxSplit, InboxState> {
         memory.handedOut(pending.weight());
     }
 
-    /** The memory that a state holds. */
     static InboxMemory memory(InboxState state) {
         InboxMemory memory = new InboxMemory(MOST_PENDING);
         try {

@@ -39,7 +39,6 @@ public final class InboxMemory {
         folders.keySet().retainAll(names);
     }
 
-    /** Starts the scan of a folder. */
     synchronized void beginScan(String folder) {
         folders.computeIfAbsent(folder, any -> new KnownFileTable()).beginScan();
     }

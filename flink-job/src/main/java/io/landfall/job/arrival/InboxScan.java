@@ -140,7 +140,6 @@ public final class InboxScan {
                 || stood >= Math.min(next, patience.limit().toMillis());
     }
 
-    /** A read operation in the inbox. */
     interface Reading<T> {
         T read() throws IOException;
     }
@@ -174,7 +173,6 @@ public final class InboxScan {
         errors++;
     }
 
-    /** Counts a file that waits. */
     void waits(long file) {
         waiting++;
         longestWaitMillis = Math.max(longestWaitMillis, now() - KnownFileState.since(file));

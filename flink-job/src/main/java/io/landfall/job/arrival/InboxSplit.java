@@ -30,13 +30,11 @@ public final class InboxSplit extends FileSourceSplit {
         this.notice = notice;
     }
 
-    /** The split's id. */
     @JsonProperty("id")
     public String id() {
         return id;
     }
 
-    /** The notice. */
     @JsonProperty("notice")
     public ArrivalNotice notice() {
         return notice;

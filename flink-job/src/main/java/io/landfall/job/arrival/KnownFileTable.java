@@ -25,12 +25,10 @@ final class KnownFileTable {
     private int size;
     private int seen;
 
-    /** Number of known files. */
     int size() {
         return size;
     }
 
-    /** Memory in bytes. */
     long bytes() {
         return 16L + (long) words.length * Long.BYTES;
     }

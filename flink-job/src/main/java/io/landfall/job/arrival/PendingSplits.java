@@ -87,12 +87,10 @@ public final class PendingSplits<S extends SourceSplit> {
         }
     }
 
-    /** Number of unassigned splits. */
     public int size() {
         return splits.size();
     }
 
-    /** Total weight of the unassigned splits. */
     int weight() {
         return weight;
     }

@@ -24,7 +24,6 @@ public final class BlockingAsyncFunction<I, O> extends RichAsyncFunction<I, O> {
     private transient @Nullable Turns<Runnable> waiting;
     private transient @Nullable Work<I, O> work;
 
-    /** Works with this many threads in each task. */
     public BlockingAsyncFunction(JobSettings settings, int threads, Opener<I, O> opener) {
         this(settings, threads, element -> "", opener);
     }
@@ -40,14 +39,12 @@ public final class BlockingAsyncFunction<I, O> extends RichAsyncFunction<I, O> {
     /** Makes the work, with its connection to HDFS, where it will run. */
     @FunctionalInterface
     public interface Opener<I, O> extends java.io.Serializable {
-        /** Makes it. */
         Work<I, O> open(Hdfs hdfs) throws Exception;
     }
 
     /** The work on one element; gives what comes of it. */
     @FunctionalInterface
     public interface Work<I, O> {
-        /** Does it. */
         Collection<O> apply(I element) throws Exception;
     }
 

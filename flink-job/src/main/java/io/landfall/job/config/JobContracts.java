@@ -36,7 +36,6 @@ public final class JobContracts implements Serializable {
     private transient @Nullable InForce known;
     private transient long looked;
 
-    /** Reads contracts from these files. */
     public JobContracts(FilesOpener files) {
         this.files = files;
     }
@@ -122,7 +121,6 @@ public final class JobContracts implements Serializable {
         return newest == null ? Set.of() : newest.contracts().keySet();
     }
 
-    /** The deleted datasets. */
     public synchronized Map<String, Deletion> deleted() throws IOException {
         look();
         return newest == null ? Map.of() : newest.deleted();
@@ -135,7 +133,6 @@ public final class JobContracts implements Serializable {
         return contract == null ? dataset : contract.folder();
     }
 
-    /** The contract of a dataset, if there is one. */
     public Optional<DatasetContract> of(String dataset) throws IOException {
         return Optional.ofNullable(now().byDataset().get(dataset));
     }

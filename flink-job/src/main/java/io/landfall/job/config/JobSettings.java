@@ -71,7 +71,6 @@ public record JobSettings(
                 Integer.parseInt(Setting.LISTINGS_PER_HOUR.defaultValue()));
     }
 
-    /** Creates the job's settings from the environment's. */
     public static JobSettings of(Settings settings) {
         return new JobSettings(
                 settings.uri(Setting.HDFS).toString().replaceAll("/+$", ""),

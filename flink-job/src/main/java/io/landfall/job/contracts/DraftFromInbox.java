@@ -45,7 +45,6 @@ public final class DraftFromInbox {
     private final LedgerFiles hdfs;
     private final DeletedFolders deleted;
 
-    /** Reads files in this inbox. */
     public DraftFromInbox(Path inbox, LedgerFiles hdfs) {
         this.hdfs = hdfs;
         this.deleted = new DeletedFolders(new JobContracts(() -> hdfs), hdfs, inbox);

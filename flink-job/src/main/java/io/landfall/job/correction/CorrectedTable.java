@@ -45,7 +45,6 @@ final class CorrectedTable {
 
     private final DatasetContract dataset;
 
-    /** Reads tables with the columns of this contract. */
     CorrectedTable(DatasetContract dataset) {
         this.dataset = dataset;
     }

@@ -85,7 +85,6 @@ public final class DirectJob implements AutoCloseable {
         return hdfs;
     }
 
-    /** Where a part is. */
     public Path file(Part part) {
         return store.resolve(part.path());
     }

@@ -10,12 +10,10 @@ public abstract class ImmutableSerializer<T> extends TypeSerializer<T> {
 
     private final Class<T> type;
 
-    /** For objects of this class. */
     protected ImmutableSerializer(Class<T> type) {
         this.type = type;
     }
 
-    /** The objects' class. */
     protected final Class<T> type() {
         return type;
     }

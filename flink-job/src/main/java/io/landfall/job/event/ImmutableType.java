@@ -8,7 +8,6 @@ public abstract class ImmutableType<T> extends TypeInformation<T> {
 
     private final Class<T> type;
 
-    /** For objects of this class. */
     protected ImmutableType(Class<T> type) {
         this.type = type;
     }

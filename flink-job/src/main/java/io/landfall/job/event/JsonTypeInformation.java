@@ -14,7 +14,6 @@ public final class JsonTypeInformation<T> extends ImmutableType<T> {
         super(type);
     }
 
-    /** For records of this type. */
     public static <T> JsonTypeInformation<T> of(Class<T> type) {
         return new JsonTypeInformation<>(type);
     }

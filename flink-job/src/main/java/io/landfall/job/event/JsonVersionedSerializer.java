@@ -7,7 +7,6 @@ import org.apache.flink.core.io.SimpleVersionedSerializer;
 public final class JsonVersionedSerializer<T> implements SimpleVersionedSerializer<T> {
     private final Class<T> type;
 
-    /** For records of this type. */
     public JsonVersionedSerializer(Class<T> type) {
         this.type = type;
     }

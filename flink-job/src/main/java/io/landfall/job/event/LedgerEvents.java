@@ -26,7 +26,6 @@ import java.util.Optional;
 public final class LedgerEvents {
     private LedgerEvents() {}
 
-    /** The event of a file's landing. */
     public static StageEvent landed(
             FileRef file, Instant time, long bytes, String sha256, Optional<RawCopy> raw, int ranges) {
         String folder = raw.map(RawCopy::folder).orElse("");

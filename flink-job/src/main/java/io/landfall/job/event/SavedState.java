@@ -24,7 +24,6 @@ public final class SavedState<T> {
         this.problem = problem;
     }
 
-    /** A state as it is. */
     public static <T> SavedState<T> of(T state) {
         return new SavedState<>(state, null);
     }

@@ -18,7 +18,6 @@ import java.util.Optional;
  * Reserves a generation for each of some files that go on as one unit of work. It stands in the queue from arrival to
  * seal.
  *
- * @param unit the unit
  * @param date day in the unit's paths, on which all of its files were last changed (UTC)
  * @param contract SHA-256 of the contract that they are processed under; only files that make a contract grow, or ask, take a newer one
  * @param files sorted by name
@@ -118,7 +117,6 @@ public record Claim(
         return unit.dataset();
     }
 
-    /** The file with this id. */
     public Optional<ClaimedFile> find(FileRef file) {
         return files.stream()
                 .filter(each -> each.file().fileId().equals(file.fileId()))

@@ -14,7 +14,6 @@ import java.util.Optional;
 public final class CommandLog {
     private final Hdfs hdfs;
 
-    /** The log on this file system. */
     public CommandLog(Hdfs hdfs) {
         this.hdfs = hdfs;
     }

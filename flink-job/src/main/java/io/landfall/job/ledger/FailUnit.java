@@ -26,7 +26,6 @@ public final class FailUnit {
     private final Clock clock;
     private final WriteLedger ledger;
 
-    /** Closes units on this file system. */
     public FailUnit(Hdfs hdfs, Clock clock) {
         this.hdfs = hdfs;
         this.clock = clock;

@@ -56,7 +56,6 @@ final class FollowChanges {
     /** The versions whose answered question said why they look unusual. After a crash they are amber instead. */
     private final Set<String> confirmed = new HashSet<>();
 
-    /** A change with the entries of its units, by their ids. */
     record Plan(Change change, Map<String, List<LedgerEntry>> units) {}
 
     /** How the ledger entries of a path relate to the state. */

@@ -35,7 +35,6 @@ final class UnitSteps {
     private final DatasetState state;
     private final KnownContent content;
 
-    /** A change, and the unit's entries with its verdicts. */
     record Decided(Change change, List<LedgerEntry> entries) {}
 
     UnitSteps(Hdfs hdfs, Comparing under, DatasetState state) {

@@ -34,7 +34,6 @@ public final class WriteLedger {
     private final Hdfs hdfs;
     private final Clock clock;
 
-    /** Writes on this file system. */
     public WriteLedger(Hdfs hdfs, Clock clock) {
         this.hdfs = hdfs;
         this.clock = clock;

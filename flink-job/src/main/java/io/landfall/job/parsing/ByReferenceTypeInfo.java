@@ -20,7 +20,6 @@ public final class ByReferenceTypeInfo<T> extends ImmutableType<T> {
         super(type);
     }
 
-    /** For batches of this type. */
     public static <T> ByReferenceTypeInfo<T> of(Class<T> type) {
         return new ByReferenceTypeInfo<>(type);
     }

@@ -85,7 +85,6 @@ public final class LandedFiles {
         return pointers;
     }
 
-    /** The units in the queue. */
     public List<QueuedUnit> units() throws IOException {
         List<QueuedUnit> units = new ArrayList<>();
         for (Pointer pointer : queue()) {

@@ -26,7 +26,6 @@ public final class RangeSplit extends FileSourceSplit {
     /**
      * Names a split.
      *
-     * @param unit the unit
      * @param manifest its manifest, below the HDFS root
      * @param index place of the split in the manifest
      */
@@ -50,7 +49,6 @@ public final class RangeSplit extends FileSourceSplit {
         return new RangeSplit(unit, "", ThreadLocalRandom.current().nextInt(Integer.MIN_VALUE, 0));
     }
 
-    /** The unit. */
     @JsonProperty("unit")
     public UnitRef unit() {
         return new UnitRef(dataset, id);

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 /**
  * The parts of a split are durable and visible.
  *
- * @param unit the unit that it is of
  * @param date day in the unit's paths
  * @param split place of the split in the unit
  * @param splits how many the unit has
@@ -40,7 +39,6 @@ public record SplitDone(
         this(unit, date, split, splits, files, failure, Optional.empty());
     }
 
-    /** The same split with another result. */
     public SplitDone with(List<FileResult> otherFiles, Optional<SplitKeys> otherKeys) {
         return new SplitDone(unit, date, split, splits, otherFiles, failure, otherKeys);
     }

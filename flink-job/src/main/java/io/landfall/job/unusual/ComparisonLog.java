@@ -39,7 +39,6 @@ public final class ComparisonLog {
     private final Hdfs hdfs;
     private final Map<String, Map<UnitRef, Compared>> cache = new LinkedHashMap<>();
 
-    /** The log on this file system. */
     public ComparisonLog(Hdfs hdfs) {
         this.hdfs = hdfs;
     }

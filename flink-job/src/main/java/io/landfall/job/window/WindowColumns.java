@@ -29,7 +29,6 @@ final class WindowColumns {
     private final String[] names;
     private final StringBuilder group = new StringBuilder("{");
 
-    /** The columns that a contract's window names. */
     WindowColumns(DatasetContract contract) {
         StreamWindow window = AppliedContract.window(contract);
         columns = contract.columns();

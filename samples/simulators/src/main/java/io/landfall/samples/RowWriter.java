@@ -174,7 +174,6 @@ public final class RowWriter {
         return this;
     }
 
-    /** A missing value. */
     public void missing() {
         boolean alone = fields == 1;
         written(alone || once(2) ? dialect.nullWord() : "", SampleRow.MISSING);
@@ -305,7 +304,6 @@ public final class RowWriter {
         return breaks;
     }
 
-    /** Bytes so far. */
     long bytes() {
         return flushed + length;
     }

@@ -118,7 +118,6 @@ public record SampleColumn(
         return new SampleColumn(name, text, type, rules, values, errors);
     }
 
-    /** The same column in a contract without rules. */
     public SampleColumn withoutRules() {
         return new SampleColumn(name, header, type, List.of(), values, errors);
     }

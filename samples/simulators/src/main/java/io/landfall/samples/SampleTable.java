@@ -39,7 +39,6 @@ public record SampleTable(TextDialect dialect, List<SampleColumn> columns, Funct
                 dialect, columns, row -> row.once(oneIn) ? errors.get(row.below(errors.size())) : SampleError.NONE);
     }
 
-    /** The same table in a contract without rules. */
     public SampleTable withoutRules() {
         return new SampleTable(
                 dialect, columns.stream().map(SampleColumn::withoutRules).toList(), errors);

@@ -27,7 +27,6 @@ public final class TradeMessages {
     /** A trade, as exact decimals. */
     public record Trade(String symbol, BigDecimal price, long time, BigDecimal volume) {}
 
-    /** The trades of the next message. */
     public List<Trade> next() {
         List<Trade> trades = new ArrayList<>();
         int symbol = random.nextInt(SYMBOLS.size());
@@ -43,7 +42,6 @@ public final class TradeMessages {
         return trades;
     }
 
-    /** A message with these trades. */
     public static String json(List<Trade> trades) {
         return trades.stream()
                 .map(trade -> "{\"s\":\"%s\",\"p\":%s,\"t\":%d,\"v\":%s,\"c\":[\"1\"]}"

@@ -39,7 +39,6 @@ public record BenchOptions(
 
     private static final Set<ContestantKind> SQL = Set.of(ContestantKind.DUCKDB, ContestantKind.LANDFALL);
 
-    /** Validates the options. */
     public BenchOptions {
         cases = List.copyOf(cases);
         contestants = List.copyOf(contestants);

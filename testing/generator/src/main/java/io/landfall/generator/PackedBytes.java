@@ -47,12 +47,10 @@ public final class PackedBytes {
         return packed(BZip2CompressorOutputStream::new, parts);
     }
 
-    /** A zip of these files. */
     public static byte[] zip(Map<String, byte[]> files) {
         return zip(files, "");
     }
 
-    /** A zip of these files with a comment at its end. */
     public static byte[] zip(Map<String, byte[]> files, String comment) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(out)) {

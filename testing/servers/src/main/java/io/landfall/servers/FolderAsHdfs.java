@@ -26,7 +26,6 @@ public final class FolderAsHdfs implements AutoCloseable {
     private final HttpServer server;
     private volatile boolean isLost;
 
-    /** Starts to serve a folder. */
     public FolderAsHdfs(Path folder) throws IOException {
         this.folder = folder;
         System.setProperty("sun.net.httpserver.nodelay", "true"); // or each reply waits for a delayed ACK

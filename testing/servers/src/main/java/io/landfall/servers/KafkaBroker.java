@@ -67,7 +67,6 @@ public final class KafkaBroker implements AutoCloseable {
         return server.address();
     }
 
-    /** Makes topics. */
     public void create(Collection<String> topics) throws InterruptedException, ExecutionException {
         try (Admin admin = Admin.create(Map.of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,

@@ -12,7 +12,6 @@ import java.util.Optional;
 public final class HelpCommand implements BotCommand {
     private final List<BotCommand> commands;
 
-    /** Explains these commands and itself. */
     public HelpCommand(List<BotCommand> others) {
         this.commands = new ArrayList<>(others);
         this.commands.add(this);

@@ -16,7 +16,6 @@ public final class StartCommand implements BotCommand {
     private final Datasets datasets;
     private final Chats chats;
 
-    /** Names these datasets. */
     public StartCommand(Datasets datasets, Chats chats) {
         this.datasets = datasets;
         this.chats = chats;

@@ -36,7 +36,6 @@ public final class FileCommandButton implements ButtonAction {
         return new FileCommandButton(AGAIN, Verb.REPROCESS, files, commands);
     }
 
-    /** Confirms a file that looks unusual. */
     public static ButtonAction confirm(FileStates files, PendingCommands commands) {
         return new FileCommandButton(UnusualButtons.FINE, Verb.CONFIRM, files, commands);
     }

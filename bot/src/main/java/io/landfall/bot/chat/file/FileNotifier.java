@@ -113,7 +113,6 @@ public final class FileNotifier implements EventReaction {
         keep(transaction, known, state);
     }
 
-    /** Keeps and shows progress. */
     void keep(Transaction transaction, Optional<FileState> before, FileState now) {
         if (!before.equals(Optional.of(now))) {
             files.keep(transaction, now);

@@ -14,7 +14,6 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Incoming.Other.class, name = "other")
 })
 public sealed interface Incoming {
-    /** Telegram's number of the update. */
     int updateId();
 
     /**

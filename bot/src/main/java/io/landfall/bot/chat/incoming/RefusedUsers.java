@@ -47,7 +47,6 @@ final class RefusedUsers {
                                 .markup());
     }
 
-    /** Deletes old entries. */
     void forgetOld(Transaction transaction) {
         transaction.update(
                 "delete from refused_user where refused_at < ?", clock.instant().minus(PAUSE));

@@ -29,7 +29,6 @@ public final class ChatPace {
         return allowed.isBefore(now) ? now : allowed;
     }
 
-    /** Counts a message. */
     public synchronized void count(long chatId, Instant now) {
         Instant credit = free.getOrDefault(chatId, now);
         Instant from = credit.isBefore(now) ? now : credit;

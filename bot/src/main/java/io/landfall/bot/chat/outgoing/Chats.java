@@ -22,7 +22,6 @@ public final class Chats {
     private final List<Long> subscribers;
     private final Clock clock;
 
-    /** Takes the chats of the settings. */
     public Chats(List<Long> subscribers, Clock clock) {
         this.subscribers = List.copyOf(subscribers);
         this.clock = clock;

@@ -36,7 +36,6 @@ public sealed interface Content {
      * The documents of a report, in one message.
      *
      * @param reportId the report
-     * @param dataset its dataset
      * @param documents at least one
      * @param caption HTML below the documents
      */

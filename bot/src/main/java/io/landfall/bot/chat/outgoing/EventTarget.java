@@ -5,6 +5,5 @@ import io.landfall.contract.event.StageEvent;
 /** Publishes an event; returns when it is stored durably, and throws if it isn't. */
 @FunctionalInterface
 public interface EventTarget {
-    /** Publishes it. */
     void publish(StageEvent event) throws InterruptedException;
 }

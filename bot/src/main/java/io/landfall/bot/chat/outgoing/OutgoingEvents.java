@@ -41,7 +41,6 @@ public final class OutgoingEvents {
                 most);
     }
 
-    /** Notes that an event was published. */
     void published(Transaction transaction, StageEvent event, Instant now) {
         transaction.update("update outgoing_event set sent_at = ? where event_id = ?", now, event.id());
     }

@@ -44,7 +44,6 @@ public final class OutgoingMessages {
         return Texts.in(language);
     }
 
-    /** The texts in the language of a chat. */
     public Texts texts(Transaction transaction, long chatId) {
         return Texts.in(transaction
                 .first("select language from chat_language where chat_id = ?", row -> row.getString(1), chatId)

@@ -11,10 +11,8 @@ import java.util.TreeSet;
  * @param datasets their names if it is not
  */
 public record Subscription(boolean all, Set<String> datasets) {
-    /** Everything. */
     public static final Subscription ALL = new Subscription(true, Set.of());
 
-    /** Nothing. */
     public static final Subscription NONE = new Subscription(false, Set.of());
 
     private static final String EVERY = "*";

@@ -21,7 +21,6 @@ public final class PeopleCommand implements BotCommand {
 
     private final Persons persons;
 
-    /** Lists these people. */
     public PeopleCommand(Persons persons) {
         this.persons = persons;
     }

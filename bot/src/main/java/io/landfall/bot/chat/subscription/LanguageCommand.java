@@ -15,7 +15,6 @@ import java.util.List;
 public final class LanguageCommand implements BotCommand, ButtonAction {
     private final OutgoingMessages messages;
 
-    /** Takes what knows the languages of chats. */
     public LanguageCommand(OutgoingMessages messages) {
         this.messages = messages;
     }

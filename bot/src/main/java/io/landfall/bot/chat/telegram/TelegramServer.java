@@ -37,7 +37,6 @@ public record TelegramServer(URI address, Optional<OutboundProxy> proxy, Optiona
         return new TelegramServer(address, Optional.empty(), Optional.empty(), UPLOAD_TIMEOUT);
     }
 
-    /** The server of the settings. */
     public static TelegramServer of(Settings settings) {
         URI address = settings.uri(Setting.TELEGRAM_API);
         return new TelegramServer(

@@ -13,7 +13,6 @@ public final class MountText {
         return texts.get("inbox." + state.name());
     }
 
-    /** The message about a change. */
     static String change(Mounts.Mount mount, Texts texts) {
         return new HtmlText(texts)
                 .bold(title(mount.state(), texts))

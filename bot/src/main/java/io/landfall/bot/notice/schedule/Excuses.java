@@ -25,7 +25,6 @@ public final class Excuses implements OwnCommands.Handler {
 
     private final Datasets datasets;
 
-    /** Takes senders and periods from these datasets. */
     public Excuses(Datasets datasets) {
         this.datasets = datasets;
     }

@@ -56,7 +56,6 @@ public final class ServiceText {
         return title(service.name(), texts) + " " + standing(service.name(), service.state(), texts);
     }
 
-    /** The message of a change. */
     static String change(Services.Service service, Texts texts) {
         HtmlText text = new HtmlText(texts).bold(headline(service, texts));
         return service.state() == ServiceState.RUNNING && !service.name().startsWith(FILES)

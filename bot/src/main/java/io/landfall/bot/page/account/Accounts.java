@@ -18,7 +18,6 @@ final class Accounts {
         this.persons = persons;
     }
 
-    /** A person's id with the hash of the password. */
     record Account(long id, String hash) {}
 
     /** A name as it is kept, whichever keyboard it was typed on. */

@@ -53,7 +53,6 @@ public record Readings(DatasetContract contract, Field.Kind axis, Texts texts) {
                 .orElseGet(() -> texts.get("campaign.row", when.row()));
     }
 
-    /** A duration. */
     public String seconds(double seconds) {
         return texts.get("campaign.time.s", value(seconds));
     }

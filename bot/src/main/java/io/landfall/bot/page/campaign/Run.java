@@ -32,7 +32,6 @@ public record Run(
         return version.stored().file();
     }
 
-    /** Of its page. */
     public String address() {
         return version.path().equals(file().fileId()) ? "/files/" + file().key() : newestAddress();
     }

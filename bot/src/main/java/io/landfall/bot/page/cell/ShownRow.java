@@ -28,7 +28,6 @@ public record ShownRow(RowView row, Texts texts) {
         return row.cell(column).map(RowView.Cell::title).orElse(column);
     }
 
-    /** A value as it is typed. */
     public String typed(String column, String value) {
         return row.cell(column).map(RowView.Cell::isText).orElse(true) ? value : texts.cell(value);
     }

@@ -31,7 +31,6 @@ public final class RuleWords {
 
     private RuleWords() {}
 
-    /** The type of a column. */
     public static String type(Column column, Texts texts) {
         return texts.said(EditWords.choice(Edit.typeOf(column)));
     }

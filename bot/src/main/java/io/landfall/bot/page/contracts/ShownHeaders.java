@@ -63,7 +63,6 @@ public record ShownHeaders(DatasetContract contract, HeaderTimeline timeline, bo
         return timeline.periods().stream().mapToInt(Period::waiting).sum();
     }
 
-    /** The days of a period. */
     public static String days(Period period, Texts texts) {
         return texts.day(period.first())
                 + (period.first().equals(period.last()) ? "" : " – " + texts.day(period.last()));

@@ -166,7 +166,6 @@ public final class FilePages implements WebFeature {
                         datasets));
     }
 
-    /** The counts of a dataset, or of all. */
     private static Map<FileGroup, Integer> sums(Map<String, Map<FileGroup, Integer>> counts, String dataset) {
         Map<FileGroup, Integer> sums = new EnumMap<>(FileGroup.class);
         for (FileGroup group : FileGroup.values()) {

@@ -118,7 +118,6 @@ public enum Remedy {
         return isOnFilePage;
     }
 
-    /** Where it leads for a file. */
     public String address(FileView file) {
         return address.replace("{key}", file.file().key())
                 .replace("{dataset}", file.file().dataset())
@@ -126,7 +125,6 @@ public enum Remedy {
                 .replace("{id}", file.file().fileId());
     }
 
-    /** The text of its button. */
     public String label(Texts texts) {
         return texts.get(this == SHOW_SHEET ? "sheet.open" : "overview.remedy." + name());
     }

@@ -31,7 +31,6 @@ public final class LinkGate {
     private final Semaphore all = new Semaphore(MAX_REQUESTS);
     private final Map<Links.Holder, Semaphore> byLink = new ConcurrentHashMap<>();
 
-    /** Finds links in this database. */
     public LinkGate(Database database, Datasets datasets) {
         this.database = database;
         this.datasets = datasets;

@@ -18,7 +18,6 @@ public final class Links implements OwnCommands.Handler {
     private final Datasets datasets;
     private final Clock clock;
 
-    /** Takes senders from these datasets. */
     public Links(Datasets datasets, Clock clock) {
         this.datasets = datasets;
         this.clock = clock;

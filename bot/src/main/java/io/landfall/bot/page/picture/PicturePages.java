@@ -46,7 +46,6 @@ public final class PicturePages implements WebFeature {
     private final DatasetRemarks states;
     private final Datasets datasets;
 
-    /** Reads the rows of these datasets in this database. */
     public PicturePages(RowsDatabase database, DatasetRemarks states, Datasets datasets) {
         this.database = database;
         this.states = states;

@@ -50,7 +50,6 @@ public record ShownRows(PublishedTable table, PublishedFiles files, List<Field> 
         return Recording.of(contract()).flatMap(recording -> RunClock.of(recording.time(), fields));
     }
 
-    /** The phase of a recording's rows, as a text. */
     Optional<Field> phase() {
         return Recording.of(contract())
                 .flatMap(Recording::phase)

@@ -148,7 +148,6 @@ public record RejectsView(RejectedRows found, RejectOverview overview, String et
         return action(ofFile(Verb.SUBSTITUTE).with(Argument.COLUMN, cause.column()));
     }
 
-    /** Makes a proposed replacement. */
     public String substitute(Replacement proposed) {
         return action(ofFile(Verb.SUBSTITUTE)
                 .with(Argument.COLUMN, proposed.column())

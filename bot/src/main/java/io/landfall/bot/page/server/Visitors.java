@@ -61,7 +61,6 @@ public final class Visitors implements WebFeature {
         return Objects.requireNonNullElse(context.attribute(PERSON), Person.ANONYMOUS);
     }
 
-    /** The id of the login that sent a request. */
     public static String loginId(Context context) {
         return code(context).map(SecretCode::sha256).orElse("");
     }
@@ -125,7 +124,6 @@ public final class Visitors implements WebFeature {
         Pages.show(context, "account/login", all);
     }
 
-    /** Logs the browser of a request in. */
     public void logIn(Transaction transaction, Context context, long personId) {
         Cookie cookie = new Cookie(
                 COOKIE, logins.begin(transaction, personId, browser(context)).text());

@@ -49,7 +49,6 @@ public final class WebCommands implements EventReaction, WebFeature {
     private final Clock clock;
     private final AwaitedResults results;
 
-    /** Sends commands with other events. */
     public WebCommands(Database database, OutgoingEvents events, CommandRecords records, Clock clock) {
         this.database = database;
         this.events = events;

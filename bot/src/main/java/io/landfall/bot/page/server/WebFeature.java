@@ -5,6 +5,5 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 /** Pages and actions of one feature. */
 @FunctionalInterface
 public interface WebFeature {
-    /** Adds its routes. */
     void addTo(JavalinDefaultRoutingApi routes);
 }

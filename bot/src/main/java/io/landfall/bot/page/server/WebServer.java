@@ -94,7 +94,6 @@ public final class WebServer implements AutoCloseable {
                 .orElse("a request");
     }
 
-    /** The port that it listens on. */
     public int port() {
         return server.port();
     }

@@ -136,7 +136,6 @@ public record ShownSheet(SheetSource source, SheetView view, long from) {
                 : allNotes().filter(IS_CHANGE).toList();
     }
 
-    /** The notes about the file. */
     public List<Message> notes() {
         return allNotes().filter(IS_CHANGE.negate()).toList();
     }

@@ -39,7 +39,6 @@ public final class DatabaseCopies {
     private String lastName = "";
     private String lastHash = "";
 
-    /** The copies on this HDFS. */
     public DatabaseCopies(WebHdfs hdfs, Clock clock) {
         this.hdfs = hdfs;
         this.clock = clock;

@@ -11,7 +11,6 @@ public final class DatabaseException extends RuntimeException {
      */
     private static final Set<String> REFUSALS = Set.of("22", "23", "54");
 
-    /** Describes the failed statement or step. */
     public DatabaseException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -72,7 +72,6 @@ public final class Datasets implements EventReaction {
         }
     }
 
-    /** All datasets. */
     public List<Dataset> all() {
         return known.datasets().stream()
                 .filter(each -> !isDeleted(each.dataset()))
@@ -194,7 +193,6 @@ public final class Datasets implements EventReaction {
         return name -> contract(dataset).map(contract -> contract.titleOf(name)).orElse(name);
     }
 
-    /** The dataset of this name, if there is one. */
     public Optional<Dataset> named(String name) {
         return all().stream().filter(dataset -> dataset.dataset().equals(name)).findFirst();
     }

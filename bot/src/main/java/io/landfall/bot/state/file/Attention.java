@@ -18,7 +18,6 @@ public final class Attention implements OwnCommands.Handler {
 
     private final Datasets datasets;
 
-    /** Takes titles from these datasets. */
     public Attention(Datasets datasets) {
         this.datasets = datasets;
     }

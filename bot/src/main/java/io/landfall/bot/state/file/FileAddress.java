@@ -17,7 +17,6 @@ public final class FileAddress {
                 : request.with(Argument.FILE_ID, file.fileId());
     }
 
-    /** Key of the message of a file in a chat. */
     public static String messageKey(FileRef file, long chatId) {
         return "file:" + file.key() + ":" + chatId;
     }

@@ -56,7 +56,6 @@ public final class FileLists {
         transaction.update("delete from asking_file where file_key = ?", file.key());
     }
 
-    /** Counts the lists of a dataset anew. */
     public static void recount(Transaction transaction, String dataset) {
         transaction.update(
                 "insert into file_count select ?, " + each("count(*) filter (where #)")

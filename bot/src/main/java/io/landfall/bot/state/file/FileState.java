@@ -140,7 +140,6 @@ public record FileState(
         return Optional.empty();
     }
 
-    /** The state after an event. */
     public FileState apply(StageEvent event) {
         EventData data = event.data();
         if (is(FileStatus.WITHDRAWN) || (verdict.isPresent() && !AFTERWARDS.contains(event.type()))) {
@@ -257,7 +256,6 @@ public record FileState(
         return kept().map(Verdict.Kept::gaps).orElse(List.of());
     }
 
-    /** How many of its rows count. */
     public long countingRows() {
         return kept().map(Verdict.Kept::rows).orElse(0L);
     }
@@ -349,7 +347,6 @@ public record FileState(
                 .or(() -> failed.flatMap(EventData.FileFailed::sender));
     }
 
-    /** How it was read. */
     public Optional<FileReading> reading() {
         return validated
                 .flatMap(EventData.FileValidated::reading)

@@ -55,7 +55,6 @@ public final class FileStates {
         return transaction.first("select body from landed_file where file_id = ? and newest", FileStates::read, fileId);
     }
 
-    /** The generation with a key. */
     public Optional<FileRef> named(Transaction transaction, String fileKey) {
         return find(transaction, fileKey).map(FileState::file);
     }

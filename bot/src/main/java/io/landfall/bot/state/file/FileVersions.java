@@ -12,7 +12,6 @@ import java.util.Optional;
 public final class FileVersions {
     private final Datasets datasets;
 
-    /** Takes titles and senders from these datasets. */
     public FileVersions(Datasets datasets) {
         this.datasets = datasets;
     }

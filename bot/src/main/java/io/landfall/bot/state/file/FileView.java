@@ -128,7 +128,6 @@ public record FileView(
         return known.is(any);
     }
 
-    /** Whether its version counts. */
     public boolean counts() {
         return is(FileStatus.COUNTS, FileStatus.AMBER);
     }

@@ -31,7 +31,6 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
         files = List.copyOf(files);
     }
 
-    /** The open question of one file. */
     public static Optional<ShownQuestion> of(FileState state) {
         return state.openQuestion().map(question -> new ShownQuestion(state, List.of(state.file()), 1, false));
     }
@@ -40,7 +39,6 @@ public record ShownQuestion(FileState first, List<FileRef> files, long count, bo
         return first.question().orElseThrow();
     }
 
-    /** The file whose rows are shown. */
     public FileRef file() {
         return first.file();
     }

@@ -63,7 +63,6 @@ public enum ShownState {
         return rows.stored() == 0 ? EMPTY : rows.quarantined() == 0 ? STORED : PARTLY;
     }
 
-    /** Whether it is one of these. */
     public boolean is(ShownState... any) {
         return List.of(any).contains(this);
     }

@@ -19,7 +19,6 @@ public final class Logins {
     private final Persons persons;
     private final Clock clock;
 
-    /** Logs these people in. */
     public Logins(Persons persons, Clock clock) {
         this.persons = persons;
         this.clock = clock;
@@ -67,7 +66,6 @@ public final class Logins {
         transaction.update("delete from web_login where user_id = ? and code_sha256 = ?", personId, loginId);
     }
 
-    /** Ends all logins of a person. */
     public void endAll(Transaction transaction, long personId) {
         transaction.update("delete from web_login where user_id = ?", personId);
     }

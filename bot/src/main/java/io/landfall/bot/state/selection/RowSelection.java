@@ -59,7 +59,6 @@ public record RowSelection(String dataset, Map<Key, String> choices, List<RowFil
         filters = filters.stream().distinct().toList();
     }
 
-    /** All rows that count. */
     public static RowSelection of(String dataset) {
         return new RowSelection(dataset, Map.of(), List.of());
     }
@@ -160,7 +159,6 @@ public record RowSelection(String dataset, Map<Key, String> choices, List<RowFil
                 .toList();
     }
 
-    /** The address of the grid. */
     public String address() {
         return address("");
     }

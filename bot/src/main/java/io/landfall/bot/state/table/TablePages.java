@@ -56,7 +56,6 @@ public final class TablePages implements WebFeature {
 
     private final RowsDatabase database;
 
-    /** Asks this database. */
     public TablePages(RowsDatabase database) {
         this.database = database;
     }

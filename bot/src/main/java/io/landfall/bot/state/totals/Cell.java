@@ -25,7 +25,6 @@ public record Cell(File file, Optional<Span> days, String unit, long rows, boole
      */
     public record File(int number, String fileId, String key, String sender, Instant arrived, boolean hasRejects) {}
 
-    /** The total of some cells of one unit. */
     public static Total total(Collection<Cell> cells) {
         return cells.stream().map(Cell::total).reduce(Total.NONE, Total::plus);
     }

@@ -30,7 +30,6 @@ public final class KeptFileTotals {
     private final Signal wanted = new Signal();
     private final Map<String, Kept> kept = new ConcurrentHashMap<>();
 
-    /** Reads the rows of this database. */
     public KeptFileTotals(RowsDatabase rows, Clock clock) {
         this.rows = rows;
         this.clock = clock;

@@ -117,7 +117,6 @@ public final class HandOver {
         return all;
     }
 
-    /** Puts the content of an input on HDFS. */
     public void store(CollectedInput input, byte[] content) throws IOException, InterruptedException {
         hdfs.writeNew(Layout.collected(dataset) + "/" + contentName(input), content);
     }
@@ -132,7 +131,6 @@ public final class HandOver {
         hdfs.delete(Layout.collected(dataset) + "/" + name);
     }
 
-    /** Adds an input to the open list. */
     public void add(CollectedInput input) throws IOException, InterruptedException {
         if (open.stream().anyMatch(other -> other.name().equals(input.name()))) {
             close();

@@ -31,7 +31,6 @@ public final class JobCommands implements AutoCloseable {
         this.kafka = kafka;
     }
 
-    /** Sends commands to this broker. */
     public static JobCommands on(String bootstrapServers) {
         return new JobCommands(new KafkaProducer<>(
                 Map.of(

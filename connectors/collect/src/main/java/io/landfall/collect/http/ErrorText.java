@@ -24,7 +24,6 @@ final class ErrorText {
 
     private ErrorText() {}
 
-    /** The text of an error. */
     static String of(byte[] answer) {
         byte[] body = Arrays.copyOf(answer, Math.min(answer.length, LOOKED_AT));
         String text = new String(body, StandardCharsets.UTF_8);

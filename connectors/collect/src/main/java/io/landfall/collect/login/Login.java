@@ -114,7 +114,6 @@ public final class Login {
         return protocol.endsWith("SSL");
     }
 
-    /** For HTTPS. */
     public SSLContext tls() {
         return tls;
     }

@@ -78,7 +78,6 @@ final class MessageRange {
         return lines.toByteArray();
     }
 
-    /** The name of the input. */
     String name(String topic, int partition) {
         return FileRef.TOPIC + topic + "/" + partition + "/" + first + "-" + (next - 1);
     }

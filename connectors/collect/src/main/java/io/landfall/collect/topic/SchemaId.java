@@ -14,7 +14,6 @@ import org.apache.kafka.common.header.Headers;
 record SchemaId(Series series, long number) {
     private static final Pattern TEXT = Pattern.compile("(globalId|contentId)=(\\d{1,18})");
 
-    /** A series of numbers. */
     enum Series {
         CONFLUENT("id"),
         GLOBAL("globalId"),

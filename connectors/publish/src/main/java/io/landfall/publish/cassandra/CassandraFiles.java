@@ -23,7 +23,6 @@ final class CassandraFiles {
     private final Map<String, PublishedFile> files = new HashMap<>();
     private final List<Touch> touches = new ArrayList<>();
 
-    /** A version that was published. */
     record PublishedFile(String key, Target.Held held, Instant sealedAt, List<Part> parts, RowSet ended) {
         RowSet counting() {
             return RowSet.ALL.minus(ended);

@@ -31,7 +31,6 @@ public final class FolderTarget implements Target {
             settings -> Optional.of(
                     () -> new FolderTarget(settings.path(Setting.OUTBOX), settings.text(Setting.LANGUAGE))));
 
-    /** Name of the folder. */
     static final String ROWS = "rows";
 
     /** All rows of a month are read for its file, so that this must not happen for each file that comes. */

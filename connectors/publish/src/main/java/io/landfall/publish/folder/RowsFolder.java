@@ -107,7 +107,6 @@ final class RowsFolder {
         }
     }
 
-    /** Deletes the files of a name. */
     void delete(String name) throws IOException, UnpublishableException {
         for (Kind kind : Kind.values()) {
             delete(name, kind);

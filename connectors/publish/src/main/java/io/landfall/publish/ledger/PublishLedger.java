@@ -52,7 +52,6 @@ public final class PublishLedger {
     private final Map<String, FailedPurge> failedPurges = new ConcurrentSkipListMap<>();
     private final InstantSource clock;
 
-    /** Reads the histories here. */
     public PublishLedger(WebHdfs hdfs) {
         this(hdfs, SteadyTime::now);
     }

@@ -29,7 +29,6 @@ final class PublishedDatasets {
     private Map<String, Deletion> deleted = Map.of();
     private int known;
 
-    /** Reads contracts here. */
     PublishedDatasets(LedgerFiles files) {
         this.contracts = new ContractStore(files);
     }

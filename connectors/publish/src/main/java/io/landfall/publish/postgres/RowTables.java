@@ -58,7 +58,6 @@ final class RowTables {
                 .isEmpty();
     }
 
-    /** The tables that hold rows of a dataset. */
     List<String> of(String dataset) throws SQLException {
         return queries.texts("SELECT name FROM landfall.tables WHERE dataset = ? ORDER BY name", dataset);
     }
@@ -105,7 +104,6 @@ final class RowTables {
         new Readers(connection).allow(dataset, table);
     }
 
-    /** Adds the columns that a table lacks. */
     void addMissing(String table, List<StoredColumn> columns) throws SQLException {
         Set<String> existing = columns(table).stream().map(StoredColumn::name).collect(Collectors.toSet());
         for (StoredColumn column : columns) {
@@ -137,7 +135,6 @@ final class RowTables {
         }
     }
 
-    /** Drops all tables of a dataset. */
     void drop(String dataset) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             for (String table : of(dataset)) {

@@ -40,7 +40,6 @@ final class SameKeyTable {
         return "landfall." + Queries.quoted(table);
     }
 
-    /** The second table, in SQL. */
     String ended() {
         return "landfall." + Queries.quoted(name());
     }

@@ -31,7 +31,6 @@ public final class PostgresServer implements AutoCloseable {
     /** Writes the tables. */
     public static final String OWNER = "landfall";
 
-    /** Reads them. */
     public static final String READER = "reader";
 
     /** Owns what the bot remembers, and the database with it, which has the same name. */
@@ -250,7 +249,6 @@ public final class PostgresServer implements AutoCloseable {
         return "jdbc:postgresql://127.0.0.1:" + port + "/" + ROWS;
     }
 
-    /** The password of a user. */
     public String password(String user) throws IOException {
         return Files.readString(passwordFile(folder, user));
     }

@@ -26,12 +26,10 @@ public final class TextTable {
         cells.add(row.stream().map(TextTable::cell).toList());
     }
 
-    /** How many rows it has. */
     public int rows() {
         return cells.size() - 1;
     }
 
-    /** Prints all rows. */
     public void print(PrintStream out) {
         int[] widths = new int[isNumber.length];
         for (List<String> row : cells) {

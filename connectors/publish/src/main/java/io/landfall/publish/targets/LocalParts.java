@@ -48,7 +48,6 @@ public final class LocalParts implements AutoCloseable {
     private int copied;
     private Map<String, LedgerEntry> lastUnit = Map.of();
 
-    /** Copies parts from there. */
     public LocalParts(WebHdfs hdfs) {
         this.hdfs = hdfs;
     }

@@ -32,12 +32,10 @@ public record PublishedVersion(Version version, RowSet ended, String stamp) {
         return new PublishedVersion(version, ended, HexFormat.of().formatHex(hash, 0, STAMP_BYTES));
     }
 
-    /** The id of the file in a key. */
     public static String fileId(String key) {
         return key.substring(0, key.indexOf("-g"));
     }
 
-    /** The generation in a key. */
     public static int generation(String key) {
         return Integer.parseInt(key.substring(key.indexOf("-g") + 2));
     }

@@ -23,7 +23,6 @@ final class Successors {
         WHOLE_FILE
     }
 
-    /** Takes the oldest file first. */
     Successors(List<FolderFile> files) {
         this.files = files;
         this.counted = files.stream().map(any -> new BitSet()).toList();

@@ -51,7 +51,6 @@ public record LastingAnswers(List<Lasting> answers) {
 
         private static final String INCLUDE = "include:";
 
-        /** An answer for a folder. */
         public Lasting(
                 String question,
                 String folder,
@@ -87,7 +86,6 @@ public record LastingAnswers(List<Lasting> answers) {
     /** Another header of a column. */
     public record Alias(String column, String header) {}
 
-    /** Reads those of a dataset. */
     public static LastingAnswers read(LedgerFiles files, String dataset) throws IOException {
         return files.read(Layout.answers(dataset))
                 .map(json -> Json.read(json, LastingAnswers.class))
@@ -164,7 +162,6 @@ public record LastingAnswers(List<Lasting> answers) {
                 Stream.concat(others.answers.stream(), Stream.of(answer)).toList());
     }
 
-    /** Without some answers. */
     public LastingAnswers without(Predicate<Lasting> unwanted) {
         return new LastingAnswers(answers.stream().filter(unwanted.negate()).toList());
     }

@@ -16,7 +16,6 @@ public record ProposalQuestion(String dataset, String given, Message text, List<
         choices = List.copyOf(choices);
     }
 
-    /** The message of the result. */
     public Message message() {
         return Message.of("answer.proposal")
                 .with("dataset", dataset)

@@ -30,7 +30,6 @@ public final class Replacing {
         return fileId + "-" + other.fileId() + "-" + other.sha256();
     }
 
-    /** The id of the question. */
     public static String question(String fileId, Content other) {
         return PREFIX + scope(fileId, other);
     }

@@ -132,7 +132,6 @@ public record Argument<T>(String key, Message meaning, String form, Function<Str
         return form.equals(VERBATIM);
     }
 
-    /** Whether a value is permitted. */
     public boolean accepts(String value) {
         try {
             return Optional.of(value)

@@ -19,7 +19,6 @@ public record Request(Verb verb, Map<String, String> arguments) {
         arguments = Collections.unmodifiableMap(new TreeMap<>(arguments));
     }
 
-    /** The same with one more argument. */
     public <T> Request with(Argument<T> argument, T value) {
         Map<String, String> all = new TreeMap<>(arguments);
         all.put(argument.key(), value instanceof Duration time ? time.toSeconds() + "s" : value.toString());

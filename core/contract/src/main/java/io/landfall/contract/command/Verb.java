@@ -323,7 +323,6 @@ public enum Verb {
         UNRECORDED
     }
 
-    /** The verb with this word. */
     public static Optional<Verb> of(String word) {
         return Stream.of(values()).filter(verb -> verb.word().equals(word)).findFirst();
     }
@@ -368,7 +367,6 @@ public enum Verb {
         return traits.contains(trait);
     }
 
-    /** Begins a request. */
     public <T> Request with(Argument<T> argument, T value) {
         return new Request(this, Map.of()).with(argument, value);
     }

@@ -21,7 +21,6 @@ public record FileOrder(Instant modified, String name) implements Comparable<Fil
         modified = modified.plusNanos(HALF_MICROSECOND_NANOS).truncatedTo(ChronoUnit.MICROS);
     }
 
-    /** The place of an entry's file. */
     public static FileOrder of(LedgerEntry entry) {
         return new FileOrder(entry.modified(), entry.file().name());
     }

@@ -88,7 +88,6 @@ public record ArrivalRules(
      * @param shared whether it has tables of other kinds, too; a file that no pattern takes then goes by its header
      */
     public record Folder(String name, boolean shared) {
-        /** The property that declares it. */
         public static final String PROPERTY = "landfall.folder";
 
         /** Whether a contract can name a folder. */

@@ -24,7 +24,6 @@ final class ColumnTypeParser {
 
     private static final Pattern DECIMAL = Pattern.compile("\\w+ ?\\( ?(\\d{1,3}) ?(?:, ?(\\d{1,3}) ?)?\\)");
 
-    /** The options of each type. */
     private static final Map<String, List<String>> OPTIONS = Map.of(
             "string",
             List.of("pattern", "format", "minLength", "maxLength"),

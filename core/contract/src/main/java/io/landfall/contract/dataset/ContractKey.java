@@ -176,7 +176,6 @@ public final class ContractKey<T> {
         return !contract.get(this).equals(defaultValue);
     }
 
-    /** Whether a column has this key of columns. */
     public boolean isSetIn(DatasetContract contract, String column) {
         return valueOf(contract, column).isPresent();
     }

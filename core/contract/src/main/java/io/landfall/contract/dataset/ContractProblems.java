@@ -17,19 +17,16 @@ final class ContractProblems {
         this.document = document;
     }
 
-    /** Reports a problem with the value at a pointer. */
     void value(JsonPointer pointer, String message) {
         ContractDocument.Place place = document.place(pointer);
         add(pointer, place.line(), place.column(), message);
     }
 
-    /** Reports a problem with the key at a pointer. */
     void key(JsonPointer pointer, String message) {
         ContractDocument.Place place = document.place(pointer);
         add(pointer, place.keyLine(), place.keyColumn(), message);
     }
 
-    /** Reports that a key is missing in the mapping at a pointer. */
     void missing(JsonPointer mapping, String key, String message) {
         ContractDocument.Place place = document.place(mapping);
         add(mapping.appendProperty(key), place.line(), place.column(), message);

@@ -48,7 +48,6 @@ final class ContractYaml {
         this.parser = parser;
     }
 
-    /** Reads a document. */
     static ContractDocument read(String file, byte[] bytes) {
         String text = decode(file, bytes);
         try (YAMLParser parser = YAML.createParser(text)) {

@@ -79,7 +79,6 @@ final class CsvDialectParser {
         }
     }
 
-    /** Whether files of a format can have a header. */
     static boolean hasHeader(FileFormat format) {
         return format == FileFormat.CSV || format.hasSheets();
     }

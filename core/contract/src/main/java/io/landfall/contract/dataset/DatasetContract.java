@@ -14,7 +14,6 @@ import java.util.Optional;
  *
  * @param dataset the dataset's name, {@code [a-z][a-z0-9-]*}; also the name of its folders on HDFS
  * @param title title in reports and messages
- * @param version the contract's version
  * @param sha256 SHA-256 of the document in hex; identifies the rules that a file was checked against
  * @param arrival which files are processed, and what happens to them afterwards
  * @param format file format
@@ -307,7 +306,6 @@ public record DatasetContract(
         return index < 0 ? column : columns.get(index).title();
     }
 
-    /** The index of the column with a name. */
     public int indexOf(String column) {
         return columns.stream().map(Column::name).toList().indexOf(column);
     }

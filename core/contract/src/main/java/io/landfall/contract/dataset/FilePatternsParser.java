@@ -34,12 +34,10 @@ final class FilePatternsParser {
         return new FilePatternsParser(document, problems, include, exclude, format);
     }
 
-    /** Globs of files to process. */
     List<String> include() {
         return include;
     }
 
-    /** Globs of files to ignore. */
     List<String> exclude() {
         return exclude;
     }

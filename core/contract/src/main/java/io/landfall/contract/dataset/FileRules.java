@@ -30,7 +30,6 @@ public record FileRules(
     /** The most rows of a file with keys in releases 1.0 and 1.1. It no longer applies. */
     public static final long MOST_ROWS_WITH_KEYS = 5_000_000;
 
-    /** No rules. */
     public static final FileRules NONE =
             new FileRules(UnexpectedColumns.IGNORE, 0, Long.MAX_VALUE, Optional.empty(), EmptyFile.SEAL);
 

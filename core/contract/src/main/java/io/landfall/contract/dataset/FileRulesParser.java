@@ -53,7 +53,6 @@ final class FileRulesParser {
         this.problems = problems;
     }
 
-    /** The rules of a contract with these properties. */
     static FileRules read(ContractDocument document, ContractProblems problems, CustomProperties properties) {
         FileRulesParser declared = new FileRulesParser(document, problems);
         for (int i = 0; i < document.at(QUALITY).size(); i++) {

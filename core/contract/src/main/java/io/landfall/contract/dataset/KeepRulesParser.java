@@ -10,7 +10,6 @@ final class KeepRulesParser {
 
     private KeepRulesParser() {}
 
-    /** The rules at a pointer. */
     static KeepRules read(ContractDocument document, JsonPointer keep) {
         return new KeepRules(
                 days(document, keep.appendProperty("rows")),
@@ -19,7 +18,6 @@ final class KeepRulesParser {
                 bytes(document, keep.appendProperty("atMost")));
     }
 
-    /** A number of days. */
     static Optional<Duration> days(ContractDocument document, JsonPointer place) {
         return document.text(place)
                 .filter(text -> text.matches("\\d{1,5} ?d"))

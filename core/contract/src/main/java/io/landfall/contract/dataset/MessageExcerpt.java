@@ -17,7 +17,6 @@ final class MessageExcerpt {
         return text.length() > LONGEST ? excerpt.append('…').toString() : excerpt.toString();
     }
 
-    /** The excerpt in quotes. */
     static String quoted(String text) {
         return "'" + of(text) + "'";
     }

@@ -15,7 +15,6 @@ import java.util.Optional;
 final class PublishRulesParser {
     private PublishRulesParser() {}
 
-    /** The rules at a pointer. */
     static PublishRules read(ContractDocument document, ContractProblems problems, JsonPointer publish) {
         JsonPointer files = publish.appendProperty("files");
         List<Kind> kinds = new ArrayList<>();

@@ -229,7 +229,6 @@ public record ReadingRules(
         FRACTION
     }
 
-    /** The other headers of a column. */
     public List<String> aliasesOf(Column column) {
         return aliases().getOrDefault(column.name(), List.of());
     }

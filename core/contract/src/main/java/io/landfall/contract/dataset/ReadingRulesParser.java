@@ -37,7 +37,6 @@ final class ReadingRulesParser {
         this.ofDataset = properties;
     }
 
-    /** Parses the properties of a column. */
     void add(Column column, CustomProperties properties) {
         columns.add(column);
         ofColumns.add(properties);

@@ -110,12 +110,10 @@ public final class Attributes {
                 rules.zone().getId());
     }
 
-    /** The contract itself. */
     public DatasetContract contract() {
         return contract;
     }
 
-    /** An attribute of the dataset. */
     public Edit of(Attribute attribute) {
         return of("", attribute);
     }
@@ -125,7 +123,6 @@ public final class Attributes {
         return values.getOrDefault(new Key(column, attribute), new Edit(column, attribute, MissingNode.getInstance()));
     }
 
-    /** The edit that adds texts to a list. */
     public Edit adding(String column, Attribute attribute, List<String> texts) {
         return Edit.of(
                 column,

@@ -26,7 +26,6 @@ public final class ContractEditor {
     private final YamlText yaml;
     private final String sections;
 
-    /** Starts with this document. */
     public ContractEditor(byte[] document) {
         String text = new String(document, StandardCharsets.UTF_8);
         String head = SECTION.split(text, 2)[0];
@@ -57,7 +56,6 @@ public final class ContractEditor {
         return (ArrayNode) root().at("/schema/0/properties");
     }
 
-    /** The column with a name, if there is one. */
     public Optional<ObjectNode> findColumn(String name) {
         return columns()
                 .valueStream()
@@ -119,7 +117,6 @@ public final class ContractEditor {
         findColumn(column).ifPresent(owner -> addItem(owner, ALIASES, header));
     }
 
-    /** Removes another header of a column. */
     public void removeAlias(String column, String header) {
         findColumn(column).ifPresent(owner -> removeItem(owner, ALIASES, header));
     }

@@ -48,7 +48,6 @@ public final class EditWords {
         return attribute.label();
     }
 
-    /** The value of an attribute in a contract. */
     public static Message value(Edit edit, Attributes contract) {
         if (edit.isUnset()) {
             return Message.of("edit.none");

@@ -8,7 +8,6 @@ public final class InvalidEditException extends RuntimeException {
 
     private final Message coded;
 
-    /** With what is wrong, and what to do. */
     public InvalidEditException(Message message) {
         super(message.english());
         this.coded = message;

@@ -63,7 +63,6 @@ public enum EventType {
         return sequence;
     }
 
-    /** The class of the event's data. */
     public Class<? extends EventData> dataClass() {
         return dataClass;
     }
@@ -87,7 +86,6 @@ public enum EventType {
         throw new IllegalArgumentException("no event type " + topic);
     }
 
-    /** Finds the type for an event's data. */
     public static EventType of(EventData data) {
         for (EventType type : values()) {
             if (type.dataClass.equals(data.getClass())) {

@@ -20,10 +20,8 @@ public record StageEvent(String id, String key, String source, Instant time, int
     /** Source of the report service's events. */
     public static final String REPORT_JOB = "/landfall/report-job";
 
-    /** Source of the bot's events. */
     public static final String BOT = "/landfall/bot";
 
-    /** Source of the deployer's events. */
     public static final String DEPLOYER = "/landfall/deployer";
 
     /**
@@ -46,7 +44,6 @@ public record StageEvent(String id, String key, String source, Instant time, int
         return new StageEvent(id, key, source, time, EventType.of(data).sequence(), data);
     }
 
-    /** The event's type. */
     public EventType type() {
         return EventType.of(data);
     }

@@ -67,7 +67,6 @@ public final class JsonHttpClient {
             return status >= 200 && status < 300;
         }
 
-        /** The body as JSON. */
         public JsonNode json() throws IOException {
             try {
                 return Json.mapper().readTree(body);
@@ -77,7 +76,6 @@ public final class JsonHttpClient {
         }
     }
 
-    /** Gets a resource. */
     public Answer get(URI uri) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(uri).GET());
     }

@@ -295,7 +295,6 @@ public final class WebHdfs {
         }
     }
 
-    /** How HDFS is now. */
     public State state() throws IOException, InterruptedException {
         JsonNode state = http.getJson(URI.create(nameNode + "/jmx?qry=Hadoop:service=NameNode,name=FSNamesystemState"))
                 .path("beans")

@@ -19,7 +19,6 @@ public final class CorrectionName {
         return name.startsWith(dataset + REJECTS) && (name.endsWith(".csv") || isWorkbook(name));
     }
 
-    /** Whether it names a workbook. */
     public static boolean isWorkbook(String path) {
         return path.toLowerCase(Locale.ROOT).endsWith(".xlsx");
     }

@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 /**
  * Names one generation of one file.
  *
- * @param dataset the dataset
  * @param fileId 16 hex digits made of dataset and name, the same for all generations of a file
  * @param generation 1 for the first content seen under the name, one more for each changed content or reprocess
  * @param name path below {@code inbox/<dataset>/}, with {@code /}; untrusted text, for people only

@@ -14,7 +14,6 @@ public final class Layout {
     /** Folder of the further tables that SQL makes of files. */
     public static final String TABLES = "tables";
 
-    /** Folder of the ledger. */
     public static final String LEDGER = "ledger";
 
     /** Folder of the markers of paused datasets. */
@@ -87,7 +86,6 @@ public final class Layout {
         return RAW + "/" + unit.dataset() + "/" + date + "/" + unit.id();
     }
 
-    /** The manifest of a landed unit. */
     public static String manifest(UnitRef unit, LocalDate date) {
         return raw(unit, date) + "/manifest.json";
     }
@@ -107,7 +105,6 @@ public final class Layout {
         return below(LEDGER, unit) + ".jsonl";
     }
 
-    /** Folder with the ledger of a dataset. */
     public static String ledger(String dataset) {
         return LEDGER + "/" + dataset;
     }
@@ -258,7 +255,6 @@ public final class Layout {
         return WITHDRAWN + "/" + file.dataset() + "/" + file.key() + ".json";
     }
 
-    /** A set of contracts. */
     public static String contractSet(int number) {
         return CONTRACT_SETS + "/%08d.json".formatted(number);
     }

@@ -5,7 +5,6 @@ import java.util.regex.Pattern;
 /**
  * Names a unit of work: one or many files of a dataset that are landed, processed and sealed together.
  *
- * @param dataset the dataset
  * @param id the key of its file ({@code <fileId>-g<generation>}) if it has one; of many files {@code u} and 16 hex
  *     digits, made of their versions. Files of such a unit are all of generation 1.
  */
@@ -26,7 +25,6 @@ public record UnitRef(String dataset, String id) {
         return new UnitRef(file.dataset(), file.key());
     }
 
-    /** Whether a text has the form of a unit's id. */
     public static boolean isId(String text) {
         return isOfMany(text) || ONE.matcher(text).matches();
     }

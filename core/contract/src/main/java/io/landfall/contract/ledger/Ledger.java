@@ -35,7 +35,6 @@ public final class Ledger {
 
     private final LedgerFiles files;
 
-    /** Reads these files. */
     public Ledger(LedgerFiles files) {
         this.files = files;
     }

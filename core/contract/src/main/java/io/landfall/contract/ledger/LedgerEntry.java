@@ -556,7 +556,6 @@ public record LedgerEntry(
             return this;
         }
 
-        /** The checks of its stored rows. */
         public Builder checks(List<Check> results) {
             checks = results;
             return this;
@@ -594,7 +593,6 @@ public record LedgerEntry(
             return this;
         }
 
-        /** The first quarantined rows. */
         public Builder firstRejects(List<RejectedLine> rows) {
             firstRejects = rows;
             return this;
@@ -606,7 +604,6 @@ public record LedgerEntry(
             return this;
         }
 
-        /** When a stage was done. */
         public Builder time(String stage, Instant done) {
             timings.put(stage, done);
             return this;
@@ -646,7 +643,6 @@ public record LedgerEntry(
             return rows;
         }
 
-        /** The entry. */
         public LedgerEntry build() {
             return new LedgerEntry(
                     file,

@@ -9,7 +9,6 @@ import java.util.Map;
  * @param range index of the range, from 0
  * @param start first byte in the raw file
  * @param end byte after the last
- * @param rows rows of the range
  * @param rejectsByRule quarantined rows by the first rule that each broke
  * @param parts parts of the range; a range without good or bad rows has none of that kind
  */
@@ -47,7 +46,6 @@ public record RangeResult(
                 .toList());
     }
 
-    /** The same result with other parts. */
     RangeResult withParts(List<Part> others) {
         return new RangeResult(range, start, end, rows, rejectsByRule, others);
     }

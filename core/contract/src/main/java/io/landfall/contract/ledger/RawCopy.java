@@ -13,7 +13,6 @@ public record RawCopy(String path, long offset) {
         return new RawCopy(folder + "/original", 0);
     }
 
-    /** The folder that it lies in. */
     public String folder() {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }

@@ -68,7 +68,6 @@ public record RejectOverview(
 
     /** Selects faults; what is absent may be anything. */
     public record Filter(Optional<String> column, Optional<String> rule, Optional<String> value) {
-        /** All faults. */
         public static final Filter ALL = new Filter(Optional.empty(), Optional.empty(), Optional.empty());
 
         /** What the arguments of a valid command select. */

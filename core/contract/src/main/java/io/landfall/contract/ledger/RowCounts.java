@@ -10,7 +10,6 @@ package io.landfall.contract.ledger;
  */
 public record RowCounts(long read, long stored, long quarantined, long skipped) {
 
-    /** No rows. */
     public static final RowCounts NONE = new RowCounts(0, 0, 0, 0);
 
     /** Adds rows of another range. */

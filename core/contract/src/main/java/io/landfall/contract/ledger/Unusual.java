@@ -18,7 +18,6 @@ public final class Unusual {
 
     private Unusual() {}
 
-    /** Whether a note is such a reason. */
     public static boolean isReason(Message note) {
         return note.code().startsWith(AREA);
     }

@@ -136,7 +136,6 @@ public final class Message implements Serializable {
         return in(Language.ENGLISH);
     }
 
-    /** The English sentences of messages. */
     public static List<String> inEnglish(List<Message> messages) {
         return messages.stream().map(Message::english).toList();
     }

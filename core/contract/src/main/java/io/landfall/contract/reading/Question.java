@@ -132,7 +132,6 @@ public record Question(
         return recommending(-1);
     }
 
-    /** The same question in other words. */
     public Question withText(Message other) {
         return new Question(kind, subject, scope, other, choices, recommendation);
     }

@@ -103,7 +103,6 @@ public record Statement(List<String> columns, List<Item> items) {
             this(kind, lines, amounts, List.of(), List.of());
         }
 
-        /** Its sum in a column. */
         public BigDecimal amount(int column) {
             return column < amounts.size() ? amounts.get(column) : BigDecimal.ZERO;
         }
@@ -168,7 +167,6 @@ public record Statement(List<String> columns, List<Item> items) {
         return items.stream().map(item -> item.amount(column)).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    /** With further items. */
     public Statement plus(List<Item> more) {
         return new Statement(
                 columns, Stream.concat(items.stream(), more.stream()).toList());

@@ -76,7 +76,6 @@ public record Syntax(
         NAMED_LINES
     }
 
-    /** A syntax of text. */
     public static Syntax ofText(Kind kind, String signs) {
         return new Syntax(kind, signs, List.of(), "", List.of());
     }
@@ -86,7 +85,6 @@ public record Syntax(
         return ofRecords(Kind.RECORDS, place, List.of());
     }
 
-    /** A syntax of records. */
     public static Syntax ofRecords(Kind kind, String place, List<String> names) {
         return new Syntax(kind, "", List.of(), place, names);
     }

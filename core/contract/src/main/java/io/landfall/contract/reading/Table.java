@@ -62,7 +62,6 @@ public record Table(
         return new Table(entry, syntax, lines, fields, spellings, total, sampled, own, titles);
     }
 
-    /** The same table with other fields. */
     public Table withFields(Fields others) {
         return new Table(entry, syntax, lines, others, spellings, total, sampled, charset, titles);
     }
@@ -72,7 +71,6 @@ public record Table(
         return new Table(entry, syntax, lines, fields, spellings, Optional.of(checked), sampled, charset, titles);
     }
 
-    /** The same table with values from its title. */
     public Table withTitles(Map<String, String> values) {
         return new Table(entry, syntax, lines, fields, spellings, total, sampled, charset, values);
     }

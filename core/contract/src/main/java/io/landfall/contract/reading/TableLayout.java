@@ -59,17 +59,14 @@ public record TableLayout(
         this(format, charset, tables, answers, "");
     }
 
-    /** The charset of one of its tables. */
     public String charsetOf(Table table) {
         return table.charset().isEmpty() ? charset : table.charset();
     }
 
-    /** The same layout with other tables. */
     public TableLayout withTables(List<Table> others) {
         return new TableLayout(format, charset, others, answers, rowDigest, checks, statement);
     }
 
-    /** The same layout with other answers. */
     public TableLayout withAnswers(Map<String, String> others) {
         return new TableLayout(format, charset, tables, others, rowDigest, checks, statement);
     }

@@ -29,7 +29,6 @@ public record Total(
         UNCHECKED
     }
 
-    /** The same with other {@link #values}. */
     public Total withValues(Map<String, String> others) {
         return new Total(line, label, others, verdict);
     }

@@ -59,12 +59,10 @@ public final class Settings {
         return (String) value(setting, String.class);
     }
 
-    /** A path. */
     public Path path(Setting setting) {
         return (Path) value(setting, Path.class);
     }
 
-    /** A URI. */
     public URI uri(Setting setting) {
         return (URI) value(setting, URI.class);
     }
@@ -74,12 +72,10 @@ public final class Settings {
         return (Integer) value(setting, Integer.class);
     }
 
-    /** A duration. */
     public Duration duration(Setting setting) {
         return (Duration) value(setting, Duration.class);
     }
 
-    /** A number of bytes. */
     public long bytes(Setting setting) {
         return (Long) value(setting, Long.class);
     }

@@ -17,7 +17,6 @@ public final class AnsweredAliases {
     private final LedgerFiles files;
     private final ContractStore store;
 
-    /** Reads these files. */
     public AnsweredAliases(LedgerFiles files) {
         this.files = files;
         this.store = new ContractStore(files);

@@ -43,7 +43,6 @@ public final class ApplyContracts {
     private final Clock clock;
     private final boolean overwrites;
 
-    /** Changes the contracts on this file system. */
     public ApplyContracts(ContractFiles files, Clock clock) {
         this(files, clock, false);
     }
@@ -201,7 +200,6 @@ public final class ApplyContracts {
         answer(dataset, by, editor -> editor.addAlias(alias.column(), alias.header()));
     }
 
-    /** Removes an alias from the contract in force. */
     public void removeAlias(String dataset, LastingAnswers.Alias alias, String by) throws IOException {
         answer(dataset, by, editor -> editor.removeAlias(alias.column(), alias.header()));
     }
@@ -215,7 +213,6 @@ public final class ApplyContracts {
         answer(dataset, by, editor -> editor.addPattern(pattern));
     }
 
-    /** Removes a file pattern from the contract in force. */
     public void removePattern(String dataset, String pattern, String by) throws IOException {
         answer(dataset, by, editor -> editor.removePattern(pattern));
     }

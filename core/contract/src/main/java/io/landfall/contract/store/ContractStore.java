@@ -30,7 +30,6 @@ public final class ContractStore {
 
     private final LedgerFiles files;
 
-    /** Reads these files. */
     public ContractStore(LedgerFiles files) {
         this.files = files;
     }
@@ -70,7 +69,6 @@ public final class ContractStore {
         return Optional.ofNullable(inForce().get(dataset));
     }
 
-    /** The deleted datasets. */
     public Map<String, Deletion> deleted() throws IOException {
         return current().map(ContractSet::deleted).orElse(Map.of());
     }
@@ -84,12 +82,10 @@ public final class ContractStore {
         return sets;
     }
 
-    /** The set with a number. */
     public ContractSet set(int number) throws IOException {
         return Json.read(existing(Layout.contractSet(number)), ContractSet.class);
     }
 
-    /** The document of a contract. */
     public byte[] document(String dataset, String sha256) throws IOException {
         return existing(Layout.contract(dataset, sha256));
     }

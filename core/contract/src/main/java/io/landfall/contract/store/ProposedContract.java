@@ -86,7 +86,6 @@ public record ProposedContract(
                 Optional.empty());
     }
 
-    /** The same proposal with a survey. */
     public ProposedContract with(Survey other) {
         return new ProposedContract(
                 dataset,
@@ -151,12 +150,10 @@ public record ProposedContract(
                 dataset, yaml, source, rows, passing, sample, rejects, questions, names, files, answered, all, survey);
     }
 
-    /** The same with further edits. */
     public ProposedContract withEdit(List<Edit> further) {
         return withEdits(Stream.concat(edits.stream(), Stream.of(further)).toList());
     }
 
-    /** The contract's document. */
     public byte[] document() {
         return yaml.getBytes(StandardCharsets.UTF_8);
     }

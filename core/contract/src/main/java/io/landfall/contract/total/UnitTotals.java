@@ -18,7 +18,6 @@ public record UnitTotals(List<Part> parts) {
     /** A number with more units than there are currencies has no total. Queries need to read only one more. */
     public static final int MAX_UNITS = 200;
 
-    /** Of a column that has one unit. */
     public static final UnitTotals NONE = new UnitTotals(List.of());
 
     public UnitTotals {

@@ -29,7 +29,6 @@ public record Excerpt(List<Row> head, List<Row> tail, boolean isWhole, long rows
             this.room = characters;
         }
 
-        /** Returns whether the row is part of the head. */
         boolean add(Row row) {
             rows++;
             if (room > 0) {
@@ -56,7 +55,6 @@ public record Excerpt(List<Row> head, List<Row> tail, boolean isWhole, long rows
         return toEnd ? read : new Excerpt(read.head, List.of(), read.isWhole, read.rows);
     }
 
-    /** The head. */
     Grid grid() {
         return taker -> {
             for (Row row : head) {

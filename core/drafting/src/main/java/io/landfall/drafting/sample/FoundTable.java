@@ -96,7 +96,6 @@ public record FoundTable(
         }
     }
 
-    /** The table of a sheet. */
     static Opened of(FileFormat format, Sheet sheet, SampleSize size, Decisions decisions) throws IOException {
         List<SheetHead> blocks = GuessedSheets.blocks(sheet, decisions);
         SheetHead head = blocks.get(0);

@@ -52,7 +52,6 @@ public final class ContractEffects {
     private final Map<String, Example> rejected = new TreeMap<>();
     private final Map<String, Example> accepted = new TreeMap<>();
 
-    /** Reads files and contracts here. */
     public ContractEffects(Hdfs hdfs) {
         this.hdfs = hdfs;
         this.contracts = new PinnedContracts(hdfs);

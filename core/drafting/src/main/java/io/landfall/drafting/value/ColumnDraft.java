@@ -9,7 +9,6 @@ import java.util.List;
  * @param header its header in the file; empty if it has none
  * @param position number of its field from 1 if the header does not identify it, else 0
  * @param unit unit of measure from the header; empty if there is none
- * @param type its type
  * @param required whether a row means nothing without it
  * @param remark what was seen, for people; empty if there is nothing to say
  * @param values what distinguishes them
@@ -32,7 +31,6 @@ public record ColumnDraft(
         String unpivot,
         int fitnessAsCategory) {
 
-    /** The same column with another logical type and unit. */
     public ColumnDraft as(String logicalType, String otherUnit) {
         DeclaredType other = DeclaredType.of(logicalType);
         String seen = type.logicalType().equals("string") ? "" : remark;

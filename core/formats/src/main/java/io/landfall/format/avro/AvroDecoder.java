@@ -36,7 +36,6 @@ final class AvroDecoder {
         this.expansion = expansion;
     }
 
-    /** Decodes a value of a type. */
     void value(Schema type) throws IOException {
         expansion.value(0);
         switch (type.getType()) {

@@ -20,7 +20,6 @@ public final class AvroMessages {
 
     private final RecordBuilder record;
 
-    /** Converts messages of a dataset. */
     public AvroMessages(DatasetContract contract) {
         this.record = new RecordBuilder(contract, true);
     }

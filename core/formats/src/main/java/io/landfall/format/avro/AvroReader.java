@@ -200,7 +200,6 @@ public final class AvroReader implements RecordReader {
         }
     }
 
-    /** Moves to the next block with records. */
     private boolean nextBlock() throws IOException {
         while (left == 0) {
             endBlock();

@@ -4,7 +4,6 @@ package io.landfall.format.avro;
 public final class UnreadableMessageException extends Exception {
     private static final long serialVersionUID = 1;
 
-    /** Says why. */
     public UnreadableMessageException(String message) {
         super(message);
     }

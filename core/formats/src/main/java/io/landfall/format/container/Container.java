@@ -208,7 +208,6 @@ public final class Container implements Closeable {
         return original.length();
     }
 
-    /** The limits for this file. */
     public ContentLimits limits() {
         return limits;
     }

@@ -48,7 +48,6 @@ public final class ZipParts {
         return Set.copyOf(parts.keySet());
     }
 
-    /** Whether there is such a part. */
     public boolean has(String name) {
         return parts.containsKey(key(name));
     }

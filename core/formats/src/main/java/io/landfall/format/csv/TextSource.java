@@ -68,7 +68,6 @@ public record TextSource(Bytes bytes, String charset, Syntax syntax, CsvDialect 
         return new TextGrid(this::open, dialect(), firstLine - 1, firstLine);
     }
 
-    /** A scanner of the records from a line on. */
     public RecordScanner scanner(long firstLine, long rangeBytes) {
         return new RecordScanner(
                 dialect()

@@ -75,7 +75,6 @@ public final class JsonRecordDecoder {
         } while (depth > 0);
     }
 
-    /** Name of a token in messages. */
     public static Message called(JsonToken token) {
         return switch (token) {
             case START_OBJECT, END_OBJECT, FIELD_NAME -> Message.of("json.found.object");

@@ -50,7 +50,6 @@ final class ParquetPageCheck {
         }
     }
 
-    /** Copies the bytes of a page. */
     static byte[] bytes(BytesInput input) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream(Math.toIntExact(input.size()));
         input.writeAllTo(out);

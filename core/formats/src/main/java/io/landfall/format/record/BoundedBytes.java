@@ -28,7 +28,6 @@ public final class BoundedBytes {
         overflown = false;
     }
 
-    /** Removes the first bytes. */
     public void dropFirst(int count) {
         int left = length - count;
         byte[] target = bytes.length > KEPT ? new byte[Math.max(FIRST, left)] : bytes;
@@ -63,7 +62,6 @@ public final class BoundedBytes {
         }
     }
 
-    /** Adds ASCII text. */
     public void addAscii(String text) {
         if (room(text.length())) {
             for (int i = 0; i < text.length(); i++) {

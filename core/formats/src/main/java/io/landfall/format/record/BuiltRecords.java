@@ -4,7 +4,6 @@ import java.util.List;
 
 /** A reader whose records come from a {@link RecordBuilder}. Its format has no schema, so no field is missing. */
 public interface BuiltRecords extends RecordReader {
-    /** The builder of its records. */
     RecordBuilder record();
 
     @Override

@@ -26,7 +26,6 @@ public enum CellType {
         return this == UNKNOWN || this == TEXT;
     }
 
-    /** Whether the cell holds a number. */
     public boolean isNumber() {
         return this == NUMBER || this == PERCENT || this == CODE;
     }

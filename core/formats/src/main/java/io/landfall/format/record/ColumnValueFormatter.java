@@ -67,7 +67,6 @@ public final class ColumnValueFormatter {
                 : value.replace('.', decimalSeparator);
     }
 
-    /** Formats a date. */
     public String day(LocalDate value) {
         if (type instanceof ColumnType.Text || formatter.isEmpty()) {
             return value.toString();
@@ -75,7 +74,6 @@ public final class ColumnValueFormatter {
         return formatted(value.atStartOfDay().atZone(ZoneOffset.UTC)).orElse(value.toString());
     }
 
-    /** Formats a time of day. */
     public String time(LocalTime value) {
         String iso = DateTimeFormatter.ISO_LOCAL_TIME.format(value);
         if (!(type instanceof ColumnType.Time) || value.toNanoOfDay() % unit != 0) {

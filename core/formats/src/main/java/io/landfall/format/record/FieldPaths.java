@@ -40,7 +40,6 @@ public final class FieldPaths {
             return children.computeIfAbsent(name, key -> new Node());
         }
 
-        /** The node of a nested field. */
         public Optional<Node> child(String name) {
             return Optional.ofNullable(children.get(name));
         }

@@ -69,7 +69,6 @@ public final class RecordBuilder {
         return unexpected.names();
     }
 
-    /** Starts a new record. */
     public void begin() {
         Arrays.fill(lengths, -1);
         Arrays.fill(isPlain, false);
@@ -143,7 +142,6 @@ public final class RecordBuilder {
         }
     }
 
-    /** Adds a string. */
     public void text(String value) {
         if (writesJson()) {
             json.text(value);
@@ -167,7 +165,6 @@ public final class RecordBuilder {
         here = Optional.empty();
     }
 
-    /** Adds a boolean. */
     public void bool(boolean value) {
         String text = Boolean.toString(value);
         if (writesJson()) {
@@ -176,7 +173,6 @@ public final class RecordBuilder {
         set(text);
     }
 
-    /** Adds a date. */
     public void day(LocalDate value) {
         if (writesJson()) {
             json.text(value.toString());
@@ -188,7 +184,6 @@ public final class RecordBuilder {
         here = Optional.empty();
     }
 
-    /** Adds a time of day. */
     public void time(LocalTime value) {
         if (writesJson()) {
             json.text(TIME.format(value));
@@ -212,7 +207,6 @@ public final class RecordBuilder {
         here = Optional.empty();
     }
 
-    /** Adds a missing value. */
     public void missing() {
         if (writesJson()) {
             json.literal("null");

@@ -9,6 +9,5 @@ package io.landfall.format.record;
  */
 public record RowMarks(int outline, int indent, boolean bold) {
 
-    /** Of a plain row. */
     public static final RowMarks NONE = new RowMarks(0, 0, false);
 }

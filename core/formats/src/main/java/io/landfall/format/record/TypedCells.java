@@ -5,7 +5,6 @@ import java.util.AbstractList;
 /** The cells of a {@link Row} of a sheet, which knows more than their texts. */
 public abstract class TypedCells extends AbstractList<String> {
 
-    /** The type of a cell. */
     public abstract CellType type(int field);
 
     /** Whether a cell shows nothing. */

@@ -38,7 +38,6 @@ public final class Book implements Closeable {
         return new Book(store, others, users);
     }
 
-    /** The sheet of a layout. */
     public Sheet sheet(Syntax syntax) throws IOException {
         return sheet(syntax.place()).transposed(syntax.transposedFrom());
     }

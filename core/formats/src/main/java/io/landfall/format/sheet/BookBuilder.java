@@ -107,7 +107,6 @@ public final class BookBuilder {
         recalculates = holds;
     }
 
-    /** Begins a sheet. */
     public void sheet(String name, boolean hidden) throws IOException {
         endSheet();
         if (sheets.size() == MAX_SHEETS) {
@@ -158,7 +157,6 @@ public final class BookBuilder {
         limits.check(announced, fileBytes);
     }
 
-    /** Begins a row. */
     public void row(int next, boolean hidden) throws IOException {
         if (next <= line) {
             throw new IOException("row " + next + " follows row " + line);

@@ -41,12 +41,10 @@ public final class SharedTexts {
                 RecordLimits.TOO_LONG, Message.of("xlsx.long-text").with("max", MAX_LENGTH));
     }
 
-    /** The number of texts. */
     public int count() {
         return count;
     }
 
-    /** Appends a text. */
     public void add(String text) throws UnreadableFileException {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         add(utf8, 0, utf8.length);

@@ -55,7 +55,6 @@ public final class Sheet {
         return (long) column * BookBuilder.MAX_ROWS + line;
     }
 
-    /** The letters of a column. */
     public static String letters(int column) {
         StringBuilder letters = new StringBuilder();
         for (int rest = column + 1; rest > 0; rest = (rest - 1) / 26) {
@@ -102,7 +101,6 @@ public final class Sheet {
         return lines.stream().filter(line -> line >= first);
     }
 
-    /** Whether a line has cells. */
     public boolean hasLine(int line) {
         return lines.get(line);
     }

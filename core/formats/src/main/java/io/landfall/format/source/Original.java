@@ -5,7 +5,6 @@ import java.nio.channels.SeekableByteChannel;
 
 /** The original content of a file, which can be opened any number of times. */
 public interface Original {
-    /** Length in bytes. */
     long length();
 
     /**

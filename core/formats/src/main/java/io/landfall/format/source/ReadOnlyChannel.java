@@ -19,7 +19,6 @@ public abstract class ReadOnlyChannel implements SeekableByteChannel {
         return Math.max(0, length - position);
     }
 
-    /** Advances the position. */
     protected final void advance(int read) {
         position += Math.max(0, read);
     }

@@ -17,7 +17,6 @@ public final class SourceChannel implements SeekableByteChannel {
         this.source = source;
     }
 
-    /** Opens an original. */
     public static SourceChannel open(Original original) throws IOException {
         return new SourceChannel(original.open());
     }
@@ -36,7 +35,6 @@ public final class SourceChannel implements SeekableByteChannel {
         return new ChannelStream(marked(original), 0, original.length());
     }
 
-    /** Wraps an open channel. */
     public static SourceChannel of(SeekableByteChannel source) {
         return new SourceChannel(source);
     }

@@ -46,7 +46,6 @@ public record SpelledValue(ColumnType type, Spelling spelling) {
         return unwrapped(keepsSpaces ? field : Row.trimmed(field));
     }
 
-    /** A number. */
     public Optional<BigDecimal> number(String text) {
         return WrittenNumber.amongFigures(text).flatMap(number -> {
             if (!number.affix().isReadBy(spelling.traits())) {

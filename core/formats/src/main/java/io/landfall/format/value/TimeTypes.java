@@ -26,7 +26,6 @@ public final class TimeTypes {
         return List.of(OR.split(format, -1));
     }
 
-    /** The same type with another format. */
     public static ColumnType withFormat(ColumnType type, String format) {
         if (type instanceof ColumnType.Date date) {
             return new ColumnType.Date(format, date.language(), date.firstYear());

@@ -140,7 +140,6 @@ public final class Vocabulary {
         return WORDS.getOrDefault(meaning, Set.of());
     }
 
-    /** Whether a text is one of the words. */
     public static boolean is(Meaning meaning, String text) {
         return text.length() <= MAX_WORD_LENGTH && of(meaning).contains(lower(text));
     }
@@ -150,7 +149,6 @@ public final class Vocabulary {
         return lower(BETWEEN_WORDS.matcher(text).replaceAll(" ")).strip();
     }
 
-    /** Whether a header has one of the words. */
     public static boolean occursIn(Meaning meaning, String header) {
         String words = " " + wordsOf(header) + " ";
         for (String word : SPACED.computeIfAbsent(meaning, Vocabulary::spaced)) {
@@ -169,7 +167,6 @@ public final class Vocabulary {
                 .toList();
     }
 
-    /** Whether a text starts with one of the words. */
     public static boolean starts(Meaning meaning, String text) {
         String words = wordsOf(text) + " ";
         return of(meaning).stream().anyMatch(word -> words.startsWith(word + " "));

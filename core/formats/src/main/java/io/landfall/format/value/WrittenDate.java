@@ -89,7 +89,6 @@ public record WrittenDate(List<String> parts, Optional<DateOrder> fixed, String 
         return day(order, WrittenTime.ANY_FIRST_YEAR);
     }
 
-    /** Its pattern in an order. */
     public String pattern(DateOrder order) {
         String letters = fixed.orElse(order).name().replace('D', 'd').replace('Y', 'y');
         String pattern = template;

@@ -208,7 +208,6 @@ public record WrittenNumber(String withPoint, String withComma, String symbol, N
         return !withPoint.isEmpty() && !withComma.isEmpty() && !withPoint.equals(withComma);
     }
 
-    /** Whether it has a percent sign. */
     public boolean isPercent() {
         return symbol.equals("%");
     }

@@ -73,7 +73,6 @@ final class CellFormats {
         return Math.max(0, SheetRows.integer(text.orElse("")));
     }
 
-    /** How numbers with a style are shown. */
     NumberStyle of(int style) {
         return style >= 0 && style < byStyle.size() ? byStyle.get(style) : NumberStyle.PLAIN;
     }

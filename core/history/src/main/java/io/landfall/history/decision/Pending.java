@@ -214,7 +214,6 @@ final class Pending {
                 || (parent == null ? state.corrected().stream().anyMatch(wanted) : parent.mayHaveCorrected(wanted));
     }
 
-    /** Scans all versions. */
     List<Version> all(Predicate<Version> wanted) {
         Stream<Version> older = parent == null ? state.versions().stream().filter(wanted) : parent.all(wanted).stream();
         return Stream.concat(

@@ -18,7 +18,6 @@ public interface FileLookup {
     /** Reads from the newest state of a dataset, which must not be kept. */
     <T> T read(String dataset, Function<DatasetState, T> reader) throws IOException;
 
-    /** The entry of a generation, if it has one. */
     Optional<LedgerEntry> find(FileRef file) throws IOException;
 
     /** The entry of a generation that the state names. */

@@ -18,7 +18,6 @@ public record AuditedRows(RowTally tally, Statement statement, List<Check> check
         checks = List.copyOf(checks);
     }
 
-    /** With further rows. */
     public AuditedRows plus(AuditedRows other) {
         return new AuditedRows(
                 tally.plus(other.tally),

@@ -13,7 +13,6 @@ import java.util.Map;
  */
 public record UnstoredRows(
         long count, Map<Integer, BigDecimal> amounts, boolean uncertain, Map<String, Held> rejected) {
-    /** No rows. */
     public static final UnstoredRows NONE = new UnstoredRows(0, Map.of(), false, Map.of());
 
     /** The sum of the rows whose value can be read. */
@@ -30,7 +29,6 @@ public record UnstoredRows(
         rejected = Map.copyOf(rejected);
     }
 
-    /** With further rows. */
     public UnstoredRows plus(UnstoredRows other) {
         Map<Integer, BigDecimal> both = new HashMap<>(amounts);
         other.amounts.forEach((column, amount) -> both.merge(column, amount, BigDecimal::add));

@@ -37,7 +37,6 @@ public record StatedDate(DateSource place, LocalDate first, LocalDateTime date, 
         return ChronoUnit.DAYS.between(first, last()) >= 364;
     }
 
-    /** Whether it has one of these days. */
     public boolean overlaps(LocalDate from, LocalDate to) {
         return !first.isAfter(to) && !last().isBefore(from);
     }

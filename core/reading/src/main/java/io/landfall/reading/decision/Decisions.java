@@ -125,7 +125,6 @@ public final class Decisions {
         return watcher;
     }
 
-    /** These decisions, with a watcher from now on. */
     public Decisions watchedBy(Watcher other) {
         watcher = other;
         return this;
@@ -283,7 +282,6 @@ public final class Decisions {
         return copy.marked(marks);
     }
 
-    /** Whether someone has answered a question. */
     public boolean isAnswered(String id) {
         return answers.containsKey(id);
     }
@@ -296,7 +294,6 @@ public final class Decisions {
         }
     }
 
-    /** The notes in their order. */
     public List<Message> notes() {
         List<Message> all = new ArrayList<>();
         Map<String, Integer> perCode = new HashMap<>();

@@ -44,7 +44,6 @@ public final class ColumnNames {
     private final List<Integer> inFile;
     private final int longestKey;
 
-    /** Prepares the names of a contract. */
     public ColumnNames(DatasetContract contract) {
         this.contract = contract;
         this.renaming = contract.csv().header().renaming();

@@ -159,7 +159,6 @@ public record DatedHeader(String before, String after, int year, int month, int 
                 .strip();
     }
 
-    /** The header of its column. */
     public String column() {
         return !isEarlier()
                 ? subject()

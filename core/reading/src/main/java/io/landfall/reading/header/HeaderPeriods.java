@@ -79,7 +79,6 @@ public final class HeaderPeriods {
         return runs.stream().map(Run::period).toList();
     }
 
-    /** The header of a field of one of the files. */
     public Spelling spelling(Field field, String column, boolean isOpen) {
         List<Integer> having = IntStream.range(0, layouts.size())
                 .filter(layout -> layouts.get(layout).contains(field.header()))

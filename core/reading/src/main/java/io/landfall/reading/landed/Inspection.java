@@ -62,12 +62,10 @@ public record Inspection(
         this(charset, header, entries, ranges, notes, companions, layout, parameters, List.of());
     }
 
-    /** The same with the changes that its contract needs. */
     public Inspection needing(List<Growth> changes) {
         return new Inspection(charset, header, entries, ranges, notes, companions, layout, parameters, changes);
     }
 
-    /** The same with one more note. */
     public Inspection withNote(Message note) {
         return new Inspection(
                 charset,
@@ -106,7 +104,6 @@ public record Inspection(
                 growth);
     }
 
-    /** The same with a digest in its layout. */
     public Inspection withRowDigest(String digest) {
         Optional<TableLayout> digested = layout.map(found -> new TableLayout(
                 found.format(),

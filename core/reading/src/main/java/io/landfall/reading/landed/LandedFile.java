@@ -152,7 +152,6 @@ public record LandedFile(
         return with(header, codedNotes, companions, all, inspection.layout());
     }
 
-    /** The same file of another sender. */
     public LandedFile withSender(Optional<String> name) {
         return new LandedFile(
                 file,

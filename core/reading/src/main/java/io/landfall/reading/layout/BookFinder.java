@@ -42,7 +42,6 @@ public final class BookFinder {
     private final ColumnNames names;
     private final Map<String, String> parameters = new HashMap<>();
 
-    /** Finds those of one workbook. */
     public BookFinder(Terms terms) {
         this.terms = terms;
         this.contract = terms.contract();

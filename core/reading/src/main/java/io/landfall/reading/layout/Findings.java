@@ -52,7 +52,6 @@ public record Findings(
 
         @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
         Map<Integer, Rounded> rounded) {
-    /** Nothing. */
     public static final Findings NONE = new Findings(Map.of(), Optional.empty());
 
     private static final int MAX_ROUNDED = 10;
@@ -101,7 +100,6 @@ public record Findings(
                 || answers.keySet().stream().anyMatch(id -> id.startsWith(Question.Kind.TOTAL.topic("") + ":"));
     }
 
-    /** With those of later rows. */
     public Findings plus(Findings later) {
         Map<Integer, ColumnSum> both = new HashMap<>(sums);
         later.sums.forEach((field, sum) -> both.merge(field, sum, ColumnSum::plus));

@@ -29,7 +29,6 @@ public final class RepeatedEntries {
 
     private record Seen(String file, int rows) {}
 
-    /** For one zip. */
     public RepeatedEntries(Decisions decisions) {
         this.decisions = decisions;
     }

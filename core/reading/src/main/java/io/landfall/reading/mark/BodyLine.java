@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 /** A record that is not blank, with what its neighbours show. */
 public record BodyLine(Row row, boolean isAfterGap, boolean isParent) {
-    /** Passes on the lines of a grid. */
     public static void read(Grid grid, Consumer<BodyLine> taker) throws IOException {
         Reader reader = new Reader(taker);
         grid.read(reader::take);
@@ -57,7 +56,6 @@ public record BodyLine(Row row, boolean isAfterGap, boolean isParent) {
         return row.line();
     }
 
-    /** The first field that is filled. */
     public int first() {
         int field = 0;
         while (row.isBlank(field)) {

@@ -22,7 +22,6 @@ public record FieldNames(Frame frame, List<Integer> places) {
                 frame, IntStream.range(0, frame.names().size()).boxed().toList());
     }
 
-    /** The name of a field. */
     public String name(int field) {
         String name = frame.header().isEmpty() || field >= frame.names().size()
                 ? ""

@@ -27,7 +27,6 @@ public final class MarkedHeader {
 
     private MarkedHeader() {}
 
-    /** The rows that are searched. */
     public static List<Row> searched(Grid grid) throws IOException {
         return grid.first(MAX_ROWS, MAX_CELLS);
     }

@@ -68,7 +68,6 @@ public final class MarkedSheets<T> {
                 : new MarkedSheets<>(entries, Container.Entry::name, Map.of(), among(marks)).allowed(entries);
     }
 
-    /** The marks of sheets. */
     public static List<Mark> among(List<Mark> marks) {
         return marks.stream()
                 .filter(mark -> mark.mark().compareTo(Mark.Kind.LEAVE_SHEET) <= 0)

@@ -43,7 +43,6 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
                 unreadable + other.unreadable);
     }
 
-    /** Whether a number is their sum, but for rounding. */
     boolean isSum(WrittenNumber total) {
         return isNear(total.value(".").orElseThrow(), withPoint, count)
                 || isNear(total.value(",").orElseThrow(), withComma, count);
@@ -56,7 +55,6 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
         return count > 2 && scale == 0 && before.compareTo(withPoint) == 0;
     }
 
-    /** Whether a number is their mean, but for rounding. */
     boolean isMean(WrittenNumber total) {
         BigDecimal rows = BigDecimal.valueOf(count);
         return count > 1

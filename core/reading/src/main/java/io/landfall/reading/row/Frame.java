@@ -102,7 +102,6 @@ public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<St
                 : rows;
     }
 
-    /** The line after a row. */
     public static long lineAfter(Row row) {
         if (row.isOfSheet()) {
             return row.line() + 1;
@@ -120,7 +119,6 @@ public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<St
         return (int) rows.stream().filter(row -> row.line() < line).count();
     }
 
-    /** All of its rows. */
     public List<Row> rows() {
         return Stream.of(titles, header, units, below).flatMap(List::stream).toList();
     }
@@ -139,7 +137,6 @@ public record Frame(List<Row> titles, List<Row> header, List<Row> units, List<St
         return header.isEmpty() ? bodyLine() : header.get(0).line();
     }
 
-    /** The first line of the body. */
     public long bodyLine() {
         List<Row> above = units.isEmpty() ? header : units;
         if (above.isEmpty()) {

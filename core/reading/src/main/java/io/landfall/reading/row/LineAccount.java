@@ -121,12 +121,10 @@ public final class LineAccount {
         return new LeftOut(kind, count, lines.limit(LeftOut.MAX_NAMED).toList());
     }
 
-    /** Sets {@link Lines#groups()}. */
     public void groups(List<String> levels) {
         groups = levels;
     }
 
-    /** Sets {@link Lines#headings()}. */
     public void headings(Map<String, String> names) {
         headings = names;
     }

@@ -121,7 +121,6 @@ public final class PageBreaks {
         return new Row(row.line(), cells, row.misquoted(), row.ended());
     }
 
-    /** Whether a line has the number of its page. */
     public static boolean hasPageNumber(String line) {
         return line.length() <= MAX_LENGTH && NUMBER.matcher(line.strip()).find();
     }

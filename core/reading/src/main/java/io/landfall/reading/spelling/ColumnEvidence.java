@@ -265,7 +265,6 @@ final class ColumnEvidence {
         return !hasOthers() && missing.isEmpty();
     }
 
-    /** Its header for a message. */
     String shownHeader() {
         return Decisions.shown(column.source());
     }

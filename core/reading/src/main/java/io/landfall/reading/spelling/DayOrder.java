@@ -48,7 +48,6 @@ public final class DayOrder {
                 .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"));
     }
 
-    /** The order in a declared format. */
     static Optional<DateOrder> ofFormat(String format) {
         String letters = format.replaceAll("'[^']*'|[^dMyu]", "")
                 .replace('u', 'y')

@@ -23,7 +23,6 @@ public final class NumberEvidence {
     private String ambiguous = "";
     private String percent = "";
 
-    /** Adds a number with its text. */
     public void add(WrittenNumber number, String text) {
         if (number.affix() != NumberAffix.NONE) {
             affixes.merge(number.affix(), 1L, Long::sum);

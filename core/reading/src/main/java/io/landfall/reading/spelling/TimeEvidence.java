@@ -36,7 +36,6 @@ public final class TimeEvidence {
     /** A value with its text. */
     public record Example(WrittenTime time, String text) {}
 
-    /** Adds a value with its text. */
     public void add(WrittenTime time, String text) {
         time.date()
                 .filter(date -> date.fixed().isEmpty() && open.size() < MAX_DAYS)

@@ -22,7 +22,6 @@ public final class TypedEvidence {
     private CellType previous = CellType.UNKNOWN;
     private long dates;
 
-    /** Adds a cell. */
     public void add(Row row, int field, CellType type) {
         if (type == CellType.UNKNOWN) {
             return;
@@ -56,12 +55,10 @@ public final class TypedEvidence {
         serialYears.combine(other.serialYears);
     }
 
-    /** Whether any cell has this type. */
     public boolean has(CellType type) {
         return types.contains(type);
     }
 
-    /** Whether there are cells, and all have this type. */
     public boolean isAll(CellType type) {
         return types.equals(Set.of(type));
     }

@@ -87,7 +87,6 @@ public final class Figures {
         rows[size++] = 1;
     }
 
-    /** See {@link #side}. */
     public void setSideOfLast(int side) {
         if (side != 0) {
             (side < 0 ? debits : credits).set(size - 1);
@@ -136,7 +135,6 @@ public final class Figures {
         return fields.length;
     }
 
-    /** The field of the table that a column has. */
     public int field(int column) {
         return fields[column];
     }

@@ -38,7 +38,6 @@ record Words(String text, List<MatchResult> places, List<String> keys) {
         return words == 0 ? text : text.substring(places.get(words - 1).end());
     }
 
-    /** The text in front of a word. */
     String inFrontOf(int word) {
         return text.substring(0, places.get(word).start());
     }

@@ -67,7 +67,6 @@ public abstract sealed class ColumnVector {
             return values;
         }
 
-        /** The value of a row. */
         public long value(int row) {
             return values[row];
         }
@@ -93,12 +92,10 @@ public abstract sealed class ColumnVector {
             return values;
         }
 
-        /** The value of a row. */
         public double value(int row) {
             return values[row];
         }
 
-        /** Changes the value of a row. */
         public void set(int row, double value) {
             values[row] = value;
         }
@@ -127,7 +124,6 @@ public abstract sealed class ColumnVector {
             used = 0;
         }
 
-        /** Creates a vector with one row. */
         public static Texts of(byte[] text) {
             Texts one = new Texts();
             one.begin(1, text);

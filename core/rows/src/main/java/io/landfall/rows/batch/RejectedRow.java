@@ -43,27 +43,22 @@ public record RejectedRow(long row, long line, List<Fault> faults, String raw, S
         return faults.get(0);
     }
 
-    /** Column of the first fault. */
     public String column() {
         return first().column();
     }
 
-    /** Rule of the first fault. */
     public String rule() {
         return first().rule();
     }
 
-    /** Value of the first fault. */
     public String value() {
         return first().value();
     }
 
-    /** Key of the first fault. */
     public String key() {
         return first().key();
     }
 
-    /** Keys of all faults. */
     public String keys() {
         return faults.size() == 1 ? key() : faults.stream().map(Fault::key).collect(Collectors.joining(", "));
     }

@@ -80,7 +80,6 @@ public final class TypedBatch {
         keys = Optional.of(seen);
     }
 
-    /** The range that the rows come from. */
     public RangeContext context() {
         return context;
     }
@@ -105,12 +104,10 @@ public final class TypedBatch {
         return firstRow + row;
     }
 
-    /** The column with this index in the contract. */
     public ColumnVector column(int index) {
         return columns.get(index);
     }
 
-    /** Number of selected rows. */
     public int selected() {
         return selected;
     }

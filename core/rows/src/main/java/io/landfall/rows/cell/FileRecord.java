@@ -40,7 +40,6 @@ public record FileRecord(
                 .toList();
     }
 
-    /** The text that the file has. */
     public String originalText(String column) {
         return index(column) < 0 ? "" : texts.get(index(column));
     }

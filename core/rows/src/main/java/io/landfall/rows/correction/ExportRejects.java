@@ -30,7 +30,6 @@ public final class ExportRejects {
     private final Hdfs hdfs;
     private final PinnedContracts contracts;
 
-    /** Reads from this file system. */
     public ExportRejects(Hdfs hdfs) {
         this.hdfs = hdfs;
         this.contracts = new PinnedContracts(hdfs);

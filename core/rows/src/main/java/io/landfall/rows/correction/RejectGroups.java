@@ -38,7 +38,6 @@ public final class RejectGroups {
     /** A value, with the place and the rules of the first row that has it. */
     record SeenValue(String text, long rows, RowPlace first, CellCheck cells) {}
 
-    /** Counts rows that this contract rejected. */
     public RejectGroups(DatasetContract contract) {
         this.contract = contract;
     }

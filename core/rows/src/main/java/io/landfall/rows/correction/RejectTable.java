@@ -106,7 +106,6 @@ public final class RejectTable {
                                 == 1);
     }
 
-    /** The line of a rejected row. */
     static Line line(DatasetContract contract, FileRef file, Reject reject, String language) {
         List<RejectedRow.Fault> faults = reject.why().faults();
         List<String> cells = new ArrayList<>(List.of(

@@ -45,7 +45,6 @@ public final class FileNameCodec {
         return Path.of(URI.create(uri.toString()));
     }
 
-    /** The last part of a path as text. */
     public static String text(Path path) {
         String name = String.valueOf(path.getFileName());
         if (Windows.IS_HOST || name.indexOf(ESCAPE) < 0) {

@@ -143,7 +143,6 @@ public final class Hdfs implements ContractFiles {
         return new FileNotFoundException(below.isEmpty() ? "its manifest" : path(below));
     }
 
-    /** The ledger on this file system. */
     public Ledger ledger() {
         return new Ledger(this);
     }
@@ -165,7 +164,6 @@ public final class Hdfs implements ContractFiles {
         files.touch(below, time);
     }
 
-    /** Opens a file. */
     public HdfsStream open(String below) throws IOException {
         return files.open(below);
     }

@@ -12,7 +12,6 @@ public final class PinnedContracts {
     private final ContractStore store;
     private final Map<String, DatasetContract> known = new LastUsed<>(KEPT);
 
-    /** Reads them from this file system. */
     public PinnedContracts(Hdfs hdfs) {
         this.store = new ContractStore(hdfs);
     }

@@ -25,9 +25,7 @@ public final class ChecksumFile {
 
     /** The hash function. */
     public enum Kind {
-        /** SHA-256. */
         SHA256(".sha256", 64),
-        /** MD5. */
         MD5(".md5", 32);
 
         private final String suffix;
@@ -49,12 +47,10 @@ public final class ChecksumFile {
             return Optional.empty();
         }
 
-        /** Suffix of the file's name. */
         public String suffix() {
             return suffix;
         }
 
-        /** Name of the data file that a checksum file belongs to. */
         public String dataName(String name) {
             return name.substring(0, name.length() - suffix.length());
         }
@@ -63,8 +59,6 @@ public final class ChecksumFile {
     /**
      * The checksum, as {@code sha256:<hex>} or {@code md5:<hex>}. If there is none, the file's own text takes the place
      * of the hex, so that the comparison fails and the message can show it.
-     *
-     * @param dataName name of the data file
      */
     public static String read(Kind kind, byte[] content, String dataName) {
         List<String> lines = text(content)

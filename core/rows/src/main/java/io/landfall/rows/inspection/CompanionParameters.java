@@ -49,7 +49,6 @@ public final class CompanionParameters {
         return parameters;
     }
 
-    /** Whether a companion was added. */
     boolean has(Companion companion) {
         return present.containsKey(companion.name());
     }

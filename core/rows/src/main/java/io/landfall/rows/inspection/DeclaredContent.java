@@ -129,7 +129,6 @@ final class DeclaredContent {
         return counter.rows;
     }
 
-    /** Counts records. */
     private static final class Counter implements RecordSink {
         private static final long PORTION = 100_000;
 

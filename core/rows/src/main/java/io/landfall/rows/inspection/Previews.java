@@ -107,7 +107,6 @@ final class Previews {
                         rows);
     }
 
-    /** The statement of the rows that an inspection gives. */
     static Statement rows(DatasetContract contract, Original original, Inspection found) throws IOException {
         Validation validation = new Validation();
         List<Statement.Item> items = new ArrayList<>();

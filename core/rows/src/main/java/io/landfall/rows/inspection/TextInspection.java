@@ -36,12 +36,10 @@ final class TextInspection {
         this.dialect = contract.csv().in(textCharset);
     }
 
-    /** Ranges that there are already. */
     int rangeCount() {
         return ranges.size();
     }
 
-    /** Rows that there are already. */
     long rowCount() {
         return ranges.stream().mapToLong(RecordRange::rows).sum();
     }

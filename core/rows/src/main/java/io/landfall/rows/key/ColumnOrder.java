@@ -11,7 +11,6 @@ public final class ColumnOrder {
     private long headEnd;
     private long tailStart;
 
-    /** Adds the next row. */
     public void add(long number, long position) {
         isStrict &= number > greatest || number < least;
         least = Math.min(least, number);

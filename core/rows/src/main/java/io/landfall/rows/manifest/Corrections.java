@@ -49,7 +49,6 @@ public record Corrections(
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<CellEdit> edits) {
-    /** No corrections. */
     public static final Corrections NONE = new Corrections(new TreeMap<>(), List.of(), List.of(), List.of());
 
     public Corrections {
@@ -118,7 +117,6 @@ public record Corrections(
         return new Corrections(both, replacements, drops, edits);
     }
 
-    /** With one more replacement. */
     public Corrections with(Replacement replacement) {
         return new Corrections(
                 rows,
@@ -156,7 +154,6 @@ public record Corrections(
                 edits.stream().filter(edit -> !numbers.contains(edit.row())).toList());
     }
 
-    /** The edits of each row. */
     public Map<Long, List<CellEdit>> editsByRow() {
         return edits.stream().collect(Collectors.groupingBy(CellEdit::row));
     }

@@ -20,7 +20,6 @@ import java.util.Optional;
  * What is known of a landed unit; lies beside its raw copies as {@code manifest.json}. Once it is there, the unit is landed
  * and never changes: which files it has, which of them go on, and which split reads which ranges.
  *
- * @param unit the unit
  * @param date day in its paths
  * @param contractVersion version of the contract that its files are judged by; empty if there is none
  * @param contractSha256 identity of that contract, kept below {@code contracts/}
@@ -72,7 +71,6 @@ public record Manifest(
     /**
      * A range of a file.
      *
-     * @param file the file
      * @param range one of its ranges
      */
     public record FileRange(LandedFile file, RecordRange range) {}
@@ -85,7 +83,6 @@ public record Manifest(
                 .toList();
     }
 
-    /** The ranges of a split. */
     public List<FileRange> ranges(Split split) {
         return ranges().subList(split.from(), split.to());
     }

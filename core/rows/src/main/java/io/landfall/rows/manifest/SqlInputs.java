@@ -86,7 +86,6 @@ public record SqlInputs(
                 ENGINE, others, Optional.of(sameKeys), Optional.of(contracts).filter(any -> !any.isEmpty()));
     }
 
-    /** Reads its {@link #contracts}. */
     public Map<String, DatasetContract> lookedUp(Hdfs hdfs) throws IOException {
         Map<String, DatasetContract> read = new HashMap<>();
         for (Map.Entry<String, String> pinned : contracts.orElse(Map.of()).entrySet()) {

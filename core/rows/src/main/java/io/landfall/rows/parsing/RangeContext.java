@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
  *
  * @param split the split that reads it
  * @param file the landed file
- * @param range the range
  * @param contract the contract that the file was landed under
  * @param columnOfField for each field of the file the contract's column, or -1
  * @param lastOfSplit whether it is the last range of the split
@@ -124,7 +123,6 @@ public record RangeContext(
         return new RangeContext(split, file, other, contract, columnOfField, false, false, Optional.empty());
     }
 
-    /** Whether it is the last range of its file. */
     public boolean isLastOfFile() {
         return range.index() == file.ranges().size() - 1;
     }
@@ -204,7 +202,6 @@ public record RangeContext(
         return format() == FileFormat.CSV;
     }
 
-    /** The rows of all ranges of its file. */
     public long rowsOfFile() {
         RecordRange last = file.ranges().get(file.ranges().size() - 1);
         return last.firstRow() + last.rows() - 1;

@@ -335,7 +335,6 @@ public final class SliceBatch implements FieldSink {
         return capacity;
     }
 
-    /** The range that the rows are of. */
     public RangeContext context() {
         return context;
     }
@@ -345,7 +344,6 @@ public final class SliceBatch implements FieldSink {
         return last;
     }
 
-    /** Number of rows. */
     public int rows() {
         return rows;
     }

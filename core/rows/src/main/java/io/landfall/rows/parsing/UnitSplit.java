@@ -6,7 +6,6 @@ import java.time.LocalDate;
 /**
  * A split of a landed unit: what one task reads, and stores in parts of its own.
  *
- * @param unit the unit
  * @param date day in the unit's paths
  * @param index place of the split in the unit, from 0
  * @param count how many splits the unit has

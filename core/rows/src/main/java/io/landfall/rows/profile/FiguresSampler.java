@@ -65,7 +65,6 @@ public final class FiguresSampler {
         return rows.build().toArray();
     }
 
-    /** The figures so far. */
     public Figures figures() {
         Map<String, ColumnFigures> byName = new HashMap<>();
         for (ColumnSampler column : columns) {

@@ -51,7 +51,6 @@ final class PreviewQuery {
         this.subject = request.preview().orElseThrow();
     }
 
-    /** The preview that a request asks for. */
     static FormulaPreview answer(Path folder, SqlRequest request)
             throws SQLException, IOException, SqlMistakeException {
         try (SqlViews views = SqlViews.open(folder, request, request.inputs(), request.memory())) {

@@ -22,13 +22,11 @@ final class SideBySide {
 
     /** What is done for a thing. */
     interface Work<I, O> {
-        /** Does it. */
         O apply(I thing) throws SQLException, IOException, SqlMistakeException;
     }
 
     /** Takes what came of a thing. */
     interface Taker<O> {
-        /** Takes it. */
         void take(O result) throws SQLException, IOException, SqlMistakeException;
     }
 

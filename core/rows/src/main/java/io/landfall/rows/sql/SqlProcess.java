@@ -45,7 +45,6 @@ public final class SqlProcess implements AutoCloseable {
         return OUT + "/table-" + name + ".parquet";
     }
 
-    /** The rejected rows. */
     static final String REJECTED = OUT + "/rejected.jsonl";
 
     static final String PREVIEW = "preview.json";

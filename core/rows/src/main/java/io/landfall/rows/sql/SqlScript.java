@@ -53,7 +53,6 @@ final class SqlScript {
         }
     }
 
-    /** All statements, in order. */
     List<Statement> statements() throws SqlMistakeException {
         List<Statement> statements = new ArrayList<>();
         int from = 0;
@@ -109,7 +108,6 @@ final class SqlScript {
                 !isView && create.group(3) == null));
     }
 
-    /** A mistake at a place in the text. */
     Mistake mistake(int place, Message message) {
         String before = text.substring(0, Math.min(place, text.length()));
         int line = (int) before.chars().filter(character -> character == '\n').count() + 1;

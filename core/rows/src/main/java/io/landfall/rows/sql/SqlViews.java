@@ -491,7 +491,6 @@ final class SqlViews implements AutoCloseable {
                 "SELECT _row, rule, message, column_name FROM _rejected ORDER BY _row, rule, message, column_name");
     }
 
-    /** Writes the further tables. */
     void tables() throws SQLException, SqlMistakeException {
         for (String table : request.sql().tables()) {
             copy(table(table), SqlProcess.table(table), "");

@@ -27,7 +27,6 @@ public final class ComputedParts {
     private final Hdfs hdfs;
     private final FileRef file;
 
-    /** Writes parts of a generation. */
     public ComputedParts(Hdfs hdfs, FileRef file) {
         this.hdfs = hdfs;
         this.file = file;
@@ -137,7 +136,6 @@ public final class ComputedParts {
 
     /** Gives rejected rows one after the other. */
     public interface Rejects {
-        /** Passes each of them on. */
         void each(Taker taker) throws IOException;
     }
 
@@ -146,7 +144,6 @@ public final class ComputedParts {
         void take(RejectedRow row) throws IOException;
     }
 
-    /** Writes rejected rows. */
     public Part quarantine(Rejects rejects, String path) throws IOException {
         String temporary = hdfs.temporary(path);
         long rows;

@@ -37,7 +37,6 @@ public final class CuratedPart {
         group.begin(compressor, PROPERTIES);
     }
 
-    /** Starts a Parquet file on a stream. */
     public static ParquetFileWriter start(OutputStream out, MessageType schema) throws IOException {
         ParquetFileWriter writer = new ParquetFileWriter(
                 new StreamFile(out),
@@ -52,7 +51,6 @@ public final class CuratedPart {
         return writer;
     }
 
-    /** Rows so far. */
     FooterRows rows() {
         return rows;
     }

@@ -21,7 +21,6 @@ import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 public final class EraseRows {
     private final Hdfs hdfs;
 
-    /** Removes rows from parts on this file system. */
     public EraseRows(Hdfs hdfs) {
         this.hdfs = hdfs;
     }

@@ -63,7 +63,6 @@ public record FileResult(
                 false);
     }
 
-    /** The same with further findings. */
     public FileResult plus(Optional<Findings> more) {
         Findings all = findings.orElse(Findings.NONE).plus(more.orElse(Findings.NONE));
         Optional<Findings> found = all.equals(Findings.NONE) ? findings : Optional.of(all);

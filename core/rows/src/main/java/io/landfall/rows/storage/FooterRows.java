@@ -12,12 +12,10 @@ public final class FooterRows {
 
     private final Map<String, Long> rows = new LinkedHashMap<>();
 
-    /** Counts rows of a generation. */
     void add(String key, long count) {
         rows.merge(key, count, Long::sum);
     }
 
-    /** Rows of a generation. */
     long of(String key) {
         return rows.getOrDefault(key, 0L);
     }
@@ -27,12 +25,10 @@ public final class FooterRows {
         return rows.size() == 1 ? rows.keySet().stream().findFirst() : Optional.empty();
     }
 
-    /** All rows. */
     long all() {
         return rows.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** The same without the rows of a generation. */
     FooterRows without(String key) {
         FooterRows others = new FooterRows();
         rows.forEach(others::add);
@@ -40,7 +36,6 @@ public final class FooterRows {
         return others;
     }
 
-    /** The footer's metadata. */
     Map<String, String> metadata() {
         return Map.of(KEY, Json.text(rows));
     }

@@ -25,7 +25,6 @@ public final class Footers {
     private final Hdfs hdfs;
     private final Map<String, Read> footers = new ConcurrentHashMap<>();
 
-    /** Reads parts on this file system. */
     public Footers(Hdfs hdfs) {
         this.hdfs = hdfs;
     }

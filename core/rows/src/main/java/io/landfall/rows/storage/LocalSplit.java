@@ -14,7 +14,6 @@ public final class LocalSplit implements AutoCloseable {
     private final WriteBehind writes;
     private final StoredSplit split;
 
-    /** Writes parts of a generation on this file system. */
     public LocalSplit(Hdfs files, FileRef file) {
         this.writes = WriteBehind.start(files, () -> {});
         this.split = new StoredSplit(
@@ -24,7 +23,6 @@ public final class LocalSplit implements AutoCloseable {
                 QuarantinePart.Writers.PLAIN);
     }
 
-    /** Adds a batch. */
     public void write(TypedBatch batch) throws IOException {
         split.write(batch);
     }

@@ -9,13 +9,11 @@ import org.apache.parquet.schema.MessageType;
 /**
  * What a part's footer says.
  *
- * @param rows rows of the part
  * @param schema its columns
  * @param metadata what was written behind the rows
  */
 record PartFooter(long rows, MessageType schema, Map<String, String> metadata) {
 
-    /** Reads the footer of a part. */
     static PartFooter read(Hdfs hdfs, String path) throws IOException {
         try (ParquetFileReader reader = new PartFile(hdfs, path).reader()) {
             return new PartFooter(

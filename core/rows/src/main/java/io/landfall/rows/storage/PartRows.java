@@ -19,7 +19,6 @@ import org.apache.parquet.schema.MessageType;
 public final class PartRows {
     private final Hdfs hdfs;
 
-    /** Reads parts on this file system. */
     public PartRows(Hdfs hdfs) {
         this.hdfs = hdfs;
     }

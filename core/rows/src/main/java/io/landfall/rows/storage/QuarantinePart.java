@@ -26,7 +26,6 @@ public final class QuarantinePart {
     private final Writer<BadRow> writer;
     private final FooterRows rows = new FooterRows();
 
-    /** A bad row and whose it is. */
     private record BadRow(FileRef file, RejectedRow row) {}
 
     /** Builds parquet-java's writer for a file. */
@@ -83,7 +82,6 @@ public final class QuarantinePart {
                         .build());
     }
 
-    /** Rows so far. */
     FooterRows rows() {
         return rows;
     }

@@ -24,7 +24,6 @@ import org.apache.parquet.io.api.Binary;
 public final class ReadSample {
     private final Hdfs hdfs;
 
-    /** Reads parts on this file system. */
     public ReadSample(Hdfs hdfs) {
         this.hdfs = hdfs;
     }

@@ -57,13 +57,10 @@ public final class StoredSplit {
         this.split = split;
     }
 
-    /** A part of good rows and its file. */
     private record OpenPart(Part.Kind kind, PendingFile file, CuratedPart part) {}
 
-    /** The part of bad rows and its file. */
     private record OpenQuarantine(PendingFile file, QuarantinePart part) {}
 
-    /** Rows of a range. */
     private static final class StoredRange {
         private final RecordRange range;
         private final Map<String, Long> rejectsByRule = new TreeMap<>();
@@ -81,7 +78,6 @@ public final class StoredSplit {
         }
     }
 
-    /** Ranges of a file. */
     private static final class StoredFile {
         private final FileRef file;
         private final SummariseRows summary;
@@ -115,7 +111,6 @@ public final class StoredSplit {
         return split.equals(range.split());
     }
 
-    /** Adds a batch. */
     public void write(TypedBatch batch) throws IOException {
         RangeContext context = batch.context();
         StoredFile of = file;

@@ -194,7 +194,6 @@ public final class WriteBehind implements AutoCloseable {
             this.temporary = hdfs.temporary(path);
         }
 
-        /** The path that it gets. */
         String path() {
             return path;
         }

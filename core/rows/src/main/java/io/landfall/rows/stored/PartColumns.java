@@ -27,7 +27,6 @@ public final class PartColumns implements AutoCloseable {
         return reader.footer();
     }
 
-    /** The bytes of the part. */
     public SeekableInputStream open() throws IOException {
         return input.newStream();
     }

@@ -169,7 +169,6 @@ public final class RowShape {
         return sums;
     }
 
-    /** The columns of {@link By#LABELS}. */
     public List<String> labels() {
         return labels;
     }

@@ -53,7 +53,6 @@ public record RowSummary(
         }
     }
 
-    /** The summary of the rows of both. */
     public RowSummary plus(RowSummary other) {
         return new RowSummary(
                 contract,
@@ -92,7 +91,6 @@ public record RowSummary(
         return months.stream().anyMatch(month -> month.times().last() == Micros.NONE);
     }
 
-    /** Whether there are rows, and none has a date. */
     public boolean lacksDates() {
         return rows() > 0 && times().equals(Bounds.NONE);
     }

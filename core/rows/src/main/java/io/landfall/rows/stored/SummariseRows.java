@@ -30,7 +30,6 @@ public final class SummariseRows {
         this.months = new MonthSums(shape, shape.sums());
     }
 
-    /** Adds the selected rows of a batch. */
     public void add(TypedBatch batch) {
         if (batch.selected() > 0) {
             Block block = shape.block(batch, batch.selection(), batch.selected());

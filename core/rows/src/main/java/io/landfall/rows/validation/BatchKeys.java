@@ -48,7 +48,6 @@ final class BatchKeys {
         Arrays.fill(others, 0, size, OTHER_FACTOR);
     }
 
-    /** Adds the next column of the key. */
     void add(ColumnVector column, ColumnOrder order) {
         if (column instanceof ColumnVector.Longs longs) {
             for (int n = 0; n < size; n++) {

@@ -129,7 +129,6 @@ final class ColumnRules {
         return column;
     }
 
-    /** Creates a vector for the column's type. */
     ColumnVector vector() {
         if (column.type() instanceof ColumnType.Text) {
             return new ColumnVector.Texts();

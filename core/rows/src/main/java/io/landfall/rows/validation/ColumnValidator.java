@@ -40,7 +40,6 @@ abstract sealed class ColumnValidator {
         this.nullWords = new TextSet(confusable, Charset.forName(dialect.charset()));
     }
 
-    /** Creates the validator for a column's type. */
     static ColumnValidator of(WrittenColumn written, FieldUnquoter fields) {
         Column column = written.column();
         CsvDialect dialect = written.dialect();
@@ -78,7 +77,6 @@ abstract sealed class ColumnValidator {
         return rules.column();
     }
 
-    /** Creates a vector for the column's type. */
     final ColumnVector vector() {
         return rules.vector();
     }

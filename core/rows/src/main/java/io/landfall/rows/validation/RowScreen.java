@@ -81,7 +81,6 @@ public final class RowScreen {
     private long lastRow;
     private long misshapen;
 
-    /** Screens rows in this dialect. */
     public RowScreen(DatasetContract contract, CsvDialect dialect) {
         this.columns = contract.columns();
         this.charset = Charset.forName(dialect.charset());

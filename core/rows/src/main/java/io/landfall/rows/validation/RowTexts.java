@@ -12,7 +12,6 @@ public final class RowTexts {
     private final FieldUnquoter fields;
     private final TextDecoder texts;
 
-    /** Reads fields that are written like this. */
     public RowTexts(CsvDialect dialect) {
         this.fields = new FieldUnquoter(dialect);
         this.texts = new TextDecoder(Charset.forName(dialect.charset()));

@@ -32,7 +32,6 @@ final class TimeParser {
         this.offset = offset;
     }
 
-    /** Creates a parser for texts in a charset. */
     static TimeParser of(ColumnType.Date day, Charset charset) {
         List<Format> formats = day.alternatives().stream()
                 .map(one -> new Format(FixedWidthTimeParser.of(one.format()), TimeFormat.of(one)))
@@ -40,7 +39,6 @@ final class TimeParser {
         return new TimeParser(formats, charset, OptionalLong.of(0));
     }
 
-    /** Creates a parser for texts in a charset. */
     static TimeParser of(ColumnType.Timestamp timestamp, Charset charset) {
         OptionalLong offset = PlainValues.zone(timestamp).normalized() instanceof ZoneOffset fixed
                 ? OptionalLong.of(fixed.getTotalSeconds() * 1_000_000L)

@@ -164,7 +164,6 @@ final class Aggregation {
         return only(extremes(ends).map(input.term()::value));
     }
 
-    /** The value that all are. */
     static Value only(Stream<Value> values) {
         List<Value> different = values.distinct().toList();
         return different.size() > 1

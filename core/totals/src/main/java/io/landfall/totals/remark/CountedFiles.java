@@ -18,7 +18,6 @@ import java.util.function.Predicate;
 public record CountedFiles(
         long change, List<Version> counting, List<Version> amber, List<Version> waiting, List<FileRef> asking) {
 
-    /** Of all files. */
     public static CountedFiles of(DatasetState state) {
         return of(state, state.versions(), state.places());
     }

@@ -42,12 +42,10 @@ public enum ResultTable {
         return sql.tables().contains(tableName());
     }
 
-    /** The part of a file that has the table of this name. */
     public Optional<Part> part(FileParts entry) {
         return entry.parts(Part.Kind.TABLE).stream().filter(this::isIn).findFirst();
     }
 
-    /** Whether a part has the table of this name. */
     public boolean isIn(Part part) {
         return part.path().endsWith("." + tableName() + ".parquet");
     }

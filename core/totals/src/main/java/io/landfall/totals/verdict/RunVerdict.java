@@ -52,7 +52,6 @@ public record RunVerdict(Verdict verdict, long exceedances, Message reasons) {
         return new RunVerdict(verdict, exceedances, reasons.mapTexts(text -> labels.getOrDefault(text, text)));
     }
 
-    /** The reasons one by one. */
     public List<Message> eachReason() {
         return reasons.values().get("messages") instanceof List<?> all
                 ? all.stream().map(Message.class::cast).toList()

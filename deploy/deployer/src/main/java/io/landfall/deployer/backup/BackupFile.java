@@ -14,7 +14,6 @@ import java.time.Instant;
  */
 record BackupFile(String path, long bytes, Instant modified) {
 
-    /** One of a backup. */
     static BackupFile of(Path root, Path file) throws IOException {
         return new BackupFile(
                 root.relativize(file).toString(),

@@ -22,7 +22,6 @@ public final class Restore {
     private final WebHdfs hdfs;
     private final Terminal terminal;
 
-    /** Restores into this HDFS. */
     public Restore(WebHdfs hdfs, Terminal terminal) {
         this.hdfs = hdfs;
         this.terminal = terminal;

@@ -19,7 +19,6 @@ final class Transfer {
 
     private Transfer() {}
 
-    /** Copies one file. */
     @FunctionalInterface
     interface Copy {
         /** Returns how many bytes had to be copied. */

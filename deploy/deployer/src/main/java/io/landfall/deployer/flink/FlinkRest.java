@@ -70,7 +70,6 @@ public final class FlinkRest {
      */
     public record Savepoint(String savepoint) {}
 
-    /** The address of the web UI. */
     public URI webUi() {
         return address("");
     }

@@ -2,7 +2,6 @@ package io.landfall.deployer.flink;
 
 /** A process could not be started, ended by itself, or did not become ready in time. The message says why. */
 public final class StartException extends Exception {
-    /** Takes what the admin should read. */
     public StartException(String message) {
         super(message);
     }

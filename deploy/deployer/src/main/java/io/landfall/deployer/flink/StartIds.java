@@ -24,7 +24,6 @@ public final class StartIds {
 
     private final WebHdfs hdfs;
 
-    /** Keeps the ids on this HDFS. */
     public StartIds(WebHdfs hdfs) {
         this.hdfs = hdfs;
     }

@@ -33,7 +33,6 @@ final class DatasetSpace implements HealthCheck {
     private final ContractStore contracts;
     private Instant lastLook = Instant.EPOCH;
 
-    /** Looks at this file system. */
     DatasetSpace(WebHdfs hdfs) {
         this.hdfs = hdfs;
         this.contracts = new ContractStore(new WebHdfsFiles(hdfs));

@@ -73,7 +73,6 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
     /** Publishes an event; returns when the broker has it. */
     @FunctionalInterface
     public interface Publisher {
-        /** Publishes it. */
         void publish(StageEvent event) throws IOException, InterruptedException;
     }
 
@@ -142,7 +141,6 @@ public final class ServiceMonitor implements ServiceMonitorMXBean, AutoCloseable
         }
     }
 
-    /** One look at everything. */
     public void look() throws IOException, InterruptedException {
         known.read();
         Instant now = clock.instant();

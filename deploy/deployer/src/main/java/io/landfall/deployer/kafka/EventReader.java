@@ -33,7 +33,6 @@ public final class EventReader implements AutoCloseable {
     private final KafkaConsumer<String, byte[]> consumer;
     private final BrokerRetry broker;
 
-    /** Follows events of these types. */
     public EventReader(String bootstrapServers, Collection<EventType> types) {
         broker = new BrokerRetry(bootstrapServers, SILENCE);
         consumer = KafkaClients.consumer(

@@ -7,7 +7,6 @@ import java.util.Optional;
  * What became of the newest generation of a file.
  *
  * @param dataset its dataset; {@link io.landfall.contract.layout.Layout#NO_DATASET} if no contract claims it
- * @param fileId its id
  * @param generation which content under its name
  * @param name what its sender called it
  * @param stage {@code waiting} while it stands in the inbox and is not taken yet or while it needs an answer, {@code arrived} while it is copied, {@code landed} while its rows are worked on, then {@code sealed},

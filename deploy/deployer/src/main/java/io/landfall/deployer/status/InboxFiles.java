@@ -30,7 +30,6 @@ public final class InboxFiles {
         this.isThere = isThere;
     }
 
-    /** Takes the next event. */
     public void see(StageEvent event) {
         if (event.data() instanceof FileArrived arrived) {
             if (arrived.state() == ArrivalState.WAITING) {

@@ -49,6 +49,5 @@ public interface Installation {
     /** Documents in the outbox, if it can be read here. */
     List<ReportFile> reports() throws IOException;
 
-    /** The command that shows the log of a process. */
     String logCommand(String process);
 }

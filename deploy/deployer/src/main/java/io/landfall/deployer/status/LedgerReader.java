@@ -69,7 +69,6 @@ public final class LedgerReader {
         return entries;
     }
 
-    /** Every dataset that has a ledger. */
     List<DatasetFiles> datasets() throws IOException, InterruptedException {
         List<DatasetFiles> all = new ArrayList<>();
         for (String dataset : datasets(Layout.LEDGER)) {

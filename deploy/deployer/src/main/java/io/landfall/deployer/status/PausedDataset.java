@@ -3,7 +3,6 @@ package io.landfall.deployer.status;
 /**
  * A dataset whose files wait on HDFS.
  *
- * @param dataset the dataset
  * @param since when it was paused, as its marker says
  * @param by who paused it; external text
  */

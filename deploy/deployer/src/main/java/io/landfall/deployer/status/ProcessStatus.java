@@ -7,7 +7,6 @@ import java.util.Optional;
 /**
  * One process of the system.
  *
- * @param name its name
  * @param title what it is
  * @param state whether it runs
  * @param pid its process id

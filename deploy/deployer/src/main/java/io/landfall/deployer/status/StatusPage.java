@@ -28,13 +28,11 @@ public final class StatusPage {
     private final Terminal terminal;
     private final Instant now;
 
-    /** A page for this terminal, at this time. */
     public StatusPage(Terminal terminal, Instant now) {
         this.terminal = terminal;
         this.now = now;
     }
 
-    /** The whole page. */
     public List<String> lines(SystemStatus status) {
         List<String> lines = new ArrayList<>();
         lines.add(terminal.strong("Processes"));

@@ -41,12 +41,10 @@ public final class StatusReader {
     private boolean kafka;
     private boolean hdfs;
 
-    /** A reader of one system. */
     public StatusReader(Installation installation) {
         this.installation = installation;
     }
 
-    /** How the system is now. */
     public SystemStatus read() throws IOException, InterruptedException {
         problems.clear();
         kafka = installation.isRunning("kafka");

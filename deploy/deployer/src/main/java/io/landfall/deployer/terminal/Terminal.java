@@ -60,7 +60,6 @@ public final class Terminal {
         return err;
     }
 
-    /** Writes a line. */
     public synchronized void say(String line) {
         redrawn = 0;
         out.println(line);

@@ -19,7 +19,6 @@ public final class LegacyMigration {
     private final WebHdfs hdfs;
     private boolean done;
 
-    /** The migration of one installation. */
     public LegacyMigration(FlinkRest flink, WebHdfs hdfs) {
         this.flink = flink;
         this.hdfs = hdfs;
@@ -34,7 +33,6 @@ public final class LegacyMigration {
         return !done;
     }
 
-    /** Whether a release is 0.1. */
     public static boolean isLegacy(String release) {
         return release.startsWith("0.1.");
     }

@@ -39,7 +39,6 @@ public final class BotApi {
     private final Map<String, Method> methods = new HashMap<>();
     private final SimulatedErrors simulatedErrors = new SimulatedErrors();
 
-    /** Speaks for the bot that has this token. */
     public BotApi(Room room, String token) {
         this.room = room;
         this.token = token.getBytes(StandardCharsets.UTF_8);
@@ -53,7 +52,6 @@ public final class BotApi {
         simulatedErrors.add(simulatedError);
     }
 
-    /** Whether a path belongs to the Bot API. */
     public static boolean owns(String path) {
         return path.startsWith("/bot") || path.startsWith("/file/bot");
     }

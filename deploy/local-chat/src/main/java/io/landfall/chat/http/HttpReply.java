@@ -11,7 +11,6 @@ import java.nio.file.Path;
 
 /** Writes whole replies. Every reply disables the browser's content sniffing. */
 public final class HttpReply {
-    /** The type of JSON replies. */
     public static final String JSON = "application/json; charset=utf-8";
 
     private HttpReply() {}
@@ -21,7 +20,6 @@ public final class HttpReply {
         bytes(exchange, status, JSON, TelegramJson.text(value).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Replies with a line of plain text. */
     public static void text(HttpExchange exchange, int status, String line) throws IOException {
         bytes(exchange, status, "text/plain; charset=utf-8", (line + "\n").getBytes(StandardCharsets.UTF_8));
     }
@@ -37,7 +35,6 @@ public final class HttpReply {
         exchange.close();
     }
 
-    /** Replies with a file. */
     public static void file(HttpExchange exchange, String type, Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             begin(exchange, 200, type, Files.size(file));

@@ -8,7 +8,6 @@ public final class MalformedRequestException extends IOException {
 
     private final String reason;
 
-    /** Says what is wrong. */
     public MalformedRequestException(String message) {
         super(message);
         this.reason = message;

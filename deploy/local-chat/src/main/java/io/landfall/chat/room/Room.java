@@ -38,7 +38,7 @@ public final class Room implements Closeable {
     public static final User YOU = new User(1001, false, "You", Optional.of("you"), Optional.empty());
     /** A user who is not on the bot's allow-list. */
     public static final User GUEST = new User(2002, false, "Guest", Optional.of("guest"), Optional.empty());
-    /** The bot. */
+
     public static final User BOT =
             new User(7001, true, "Landfall", Optional.of("landfall_local_bot"), Optional.empty());
 
@@ -83,7 +83,6 @@ public final class Room implements Closeable {
         }
     }
 
-    /** A user of the page. */
     public static User user(long id) throws RoomException {
         User user = USERS.get(id);
         if (user == null) {
@@ -92,7 +91,6 @@ public final class Room implements Closeable {
         return user;
     }
 
-    /** A user sends a message to the bot. */
     public Message sendAsUser(long userId, String text) throws RoomException, IOException {
         User user = user(userId);
         FormattedText said = plain(text);
@@ -103,7 +101,6 @@ public final class Room implements Closeable {
                 () -> queued(textMessage(user, Chat.of(user), said, Optional.empty(), Optional.empty())));
     }
 
-    /** A user sends a file to the bot. */
     public Message sendAsUser(long userId, StoredFile file) throws RoomException, IOException {
         User user = user(userId);
         if (file.bytes() == 0) {
@@ -147,7 +144,6 @@ public final class Room implements Closeable {
         });
     }
 
-    /** The bot sends a message. */
     public Message send(long chatId, FormattedText text, Optional<InlineKeyboard> buttons, Optional<Message> answered)
             throws RoomException, IOException {
         Chat chat = Chat.of(user(chatId));
@@ -171,7 +167,6 @@ public final class Room implements Closeable {
     /** Makes a message that knows its number. */
     @FunctionalInterface
     public interface MessageMaker {
-        /** Makes it. */
         Message make(int messageId, User from, Chat chat, long date);
     }
 
@@ -201,7 +196,6 @@ public final class Room implements Closeable {
         Message of(Message before, long now) throws RoomException;
     }
 
-    /** Removes a message. */
     public void delete(long chatId, int messageId) throws RoomException, IOException {
         user(chatId);
         this.<Boolean, RoomException>written(() -> {
@@ -213,7 +207,6 @@ public final class Room implements Closeable {
         });
     }
 
-    /** A message, if it is there. */
     public Optional<Message> message(long chatId, int messageId) {
         return locked(() -> state.find(chatId, messageId));
     }
@@ -350,12 +343,10 @@ public final class Room implements Closeable {
         });
     }
 
-    /** The file with this id, if there is one. */
     public Optional<StoredFile> file(String fileId) {
         return locked(() -> StoredFile.numberIn(fileId).flatMap(files::find));
     }
 
-    /** Where a file's bytes are. */
     public Path path(StoredFile file) {
         return files.path(file);
     }

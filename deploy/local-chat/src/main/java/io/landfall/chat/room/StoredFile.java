@@ -42,7 +42,6 @@ public record StoredFile(int number, String name, String mimeType, long bytes, i
         return extension.matches("[a-z0-9]{1,8}") ? extension : "";
     }
 
-    /** The number in a file id. */
     static Optional<Integer> numberIn(String fileId) {
         var matcher = ID.matcher(fileId);
         return matcher.matches() ? Optional.of(Integer.valueOf(matcher.group(1))) : Optional.empty();

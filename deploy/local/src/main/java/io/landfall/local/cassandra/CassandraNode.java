@@ -19,7 +19,6 @@ public record CassandraNode(Path home, Path data, int port, int storagePort) {
     /** What runs. */
     public static final String MAIN = "org.apache.cassandra.service.CassandraDaemon";
 
-    /** Its jars. */
     public Path lib() {
         return home.resolve("target/lib");
     }

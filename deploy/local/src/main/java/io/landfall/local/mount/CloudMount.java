@@ -113,7 +113,6 @@ public final class CloudMount {
                 List.of(MAX_LISTING_AGE, settings.duration(Setting.SETTLE).dividedBy(LISTINGS_PER_SETTLE)));
     }
 
-    /** The command that mounts. */
     public List<String> command() {
         return rclone(
                 "mount",

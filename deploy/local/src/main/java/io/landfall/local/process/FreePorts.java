@@ -39,7 +39,6 @@ public final class FreePorts implements AutoCloseable {
         return environment;
     }
 
-    /** The next free port. */
     public int next() throws IOException {
         for (int tries = 0; tries < PORTS; tries++) {
             int port = FIRST_PORT + NEXT_PORT.getAndIncrement() % PORTS;

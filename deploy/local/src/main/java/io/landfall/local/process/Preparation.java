@@ -8,6 +8,5 @@ public interface Preparation {
     /** Nothing to prepare. */
     Preparation NONE = () -> {};
 
-    /** Prepares. */
     void prepare() throws IOException, InterruptedException;
 }

@@ -70,7 +70,6 @@ public record ProcessSpec(
         return folder.resolve("tmp");
     }
 
-    /** Starts a declaration. */
     public static Declaration named(String name, String title) {
         return new Declaration(name, title);
     }
@@ -89,7 +88,6 @@ public record ProcessSpec(
         return command;
     }
 
-    /** The command that starts it. */
     public List<String> command(String java) {
         return program.isEmpty() ? command(java, mainClass, arguments) : program;
     }
@@ -118,7 +116,6 @@ public record ProcessSpec(
             this.title = title;
         }
 
-        /** Adds a folder of jars. */
         public Declaration jars(Path lib) {
             libs.add(lib);
             return this;
@@ -148,7 +145,6 @@ public record ProcessSpec(
             return jvm(List.of(options));
         }
 
-        /** Adds environment variables. */
         public Declaration environment(Map<String, String> variables) {
             environment.putAll(variables);
             return this;
@@ -160,7 +156,6 @@ public record ProcessSpec(
             return this;
         }
 
-        /** Where it listens. */
         public Declaration listens(ListenPort... listenPorts) {
             ports.addAll(List.of(listenPorts));
             return this;

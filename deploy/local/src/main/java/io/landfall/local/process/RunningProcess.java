@@ -143,7 +143,6 @@ public record RunningProcess(String name, long pid, long startMark, Path log, lo
         return LogTail.since(log, logStart);
     }
 
-    /** When it started. */
     public Optional<Instant> started() {
         return ProcessHandle.of(pid).flatMap(handle -> handle.info().startInstant());
     }

@@ -84,7 +84,6 @@ public record Home(Path root) {
         return root.resolve("flink-job/target");
     }
 
-    /** The streaming job as one jar. */
     public Path jobJar() throws IOException {
         return Release.newestIn(jobTarget());
     }

@@ -28,7 +28,6 @@ public final class LandfallSystem {
     private final StartOrder order;
     private final Connections connections;
 
-    /** Describes the system of these settings. */
     public LandfallSystem(LocalSettings settings) {
         this.settings = settings;
         this.table = new ProcessTable(
@@ -61,7 +60,6 @@ public final class LandfallSystem {
         return order.leftOut();
     }
 
-    /** The declaration of one process. */
     public ProcessSpec process(String name) {
         return everyProcess().stream()
                 .filter(spec -> spec.name().equals(name))
@@ -74,7 +72,6 @@ public final class LandfallSystem {
         return table;
     }
 
-    /** The settings that all this follows. */
     public LocalSettings settings() {
         return settings;
     }
@@ -84,12 +81,10 @@ public final class LandfallSystem {
         return connections;
     }
 
-    /** Flink's REST API. */
     public FlinkRest flink() {
         return connections.flink();
     }
 
-    /** Landfall's root on HDFS. */
     public WebHdfs webHdfs() {
         return connections.webHdfs();
     }
@@ -99,12 +94,10 @@ public final class LandfallSystem {
         return connections.job(say);
     }
 
-    /** The web page. */
     public URI pageAddress() {
         return URI.create("http://127.0.0.1:" + settings.port(Setting.PORT_WEB).port() + "/");
     }
 
-    /** The page of the local chat. */
     public URI chatAddress() {
         return URI.create("http://127.0.0.1:" + settings.port(Setting.PORT_CHAT).port() + "/");
     }

@@ -52,7 +52,6 @@ public final class Launcher {
     private final Queue<String> started = new ConcurrentLinkedQueue<>();
     private volatile boolean interrupted;
 
-    /** A launcher that reports to a terminal. */
     public Launcher(LandfallSystem system, Terminal terminal) {
         this.system = system;
         this.terminal = terminal;

@@ -87,7 +87,6 @@ public final class LocalSettings {
         return RetiredSettings.warnings(environment);
     }
 
-    /** The tree. */
     public Home home() {
         return home;
     }
@@ -151,7 +150,6 @@ public final class LocalSettings {
                 Integer.parseInt(servers.substring(servers.lastIndexOf(':') + 1)), Setting.KAFKA.variable());
     }
 
-    /** Root of Landfall on HDFS. */
     public URI hdfs() {
         return settings.uri(Setting.HDFS);
     }
@@ -227,7 +225,6 @@ public final class LocalSettings {
                 || (usesTelegram() && !settings.list(Setting.TELEGRAM_CHATS).isEmpty());
     }
 
-    /** Whether the processes expose their metrics to Prometheus. */
     public boolean exposesMetrics() {
         return settings.text(Setting.METRICS).equals("on");
     }

@@ -21,7 +21,6 @@ final class OutboxFiles extends SimpleFileVisitor<Path> {
         this.outbox = outbox;
     }
 
-    /** The finished reports, sorted by path. */
     static List<ReportFile> reports(Path outbox) throws IOException {
         OutboxFiles files = new OutboxFiles(outbox);
         Files.walkFileTree(outbox, files);

@@ -16,7 +16,6 @@ public final class Shutdown {
     private final LandfallSystem system;
     private final Terminal terminal;
 
-    /** A shutdown that reports to a terminal. */
     public Shutdown(LandfallSystem system, Terminal terminal) {
         this.system = system;
         this.terminal = terminal;
@@ -59,7 +58,6 @@ public final class Shutdown {
                                 + system.settings().var());
     }
 
-    /** Ends some processes. */
     public void down(List<String> processes) throws IOException, InterruptedException {
         if (processes.contains(LandfallSystem.SUPERVISOR)) {
             throw Refusal.wrongInput("the supervisor ends only together with all processes: ./landfall down");

@@ -49,7 +49,6 @@ public interface Inbox {
         /** A regular file. */
         void file(Entry file);
 
-        /** A folder. */
         void folder(String name);
 
         /** An entry whose attributes can't be read. */

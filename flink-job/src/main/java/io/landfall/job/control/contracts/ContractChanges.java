@@ -38,7 +38,6 @@ final class ContractChanges {
         return store.document(order.required(Argument.DATASET), sha256);
     }
 
-    /** The edits of a command. */
     static List<Edit> edits(Order order, DatasetContract contract) {
         return CleanNames.named(order.find(Argument.CHANGES).map(Edit::parse).orElse(List.of()), contract);
     }

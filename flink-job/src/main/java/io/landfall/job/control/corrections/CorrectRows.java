@@ -38,7 +38,6 @@ public final class CorrectRows implements Handler {
     private final CommandLog commands;
     private final PinnedContracts pinned;
 
-    /** Corrects by an action. */
     public CorrectRows(JobContracts contracts, Hdfs hdfs, Action action) {
         this.contracts = contracts;
         this.hdfs = hdfs;

@@ -34,7 +34,6 @@ public final class StopSubstituting implements Handler {
     private final ApplyContracts apply;
     private final ReprocessFiles reprocess;
 
-    /** Changes contracts and files on this file system. */
     public StopSubstituting(JobContracts contracts, Hdfs hdfs, ClaimEach each, Clock clock) {
         this.contracts = contracts;
         this.hdfs = hdfs;

@@ -30,7 +30,6 @@ public final class SubstituteValues implements Handler {
     private final CommandLog commands;
     private final ApplyContracts apply;
 
-    /** Changes files and contracts on this file system. */
     public SubstituteValues(JobContracts contracts, Hdfs hdfs, Clock clock) {
         this.contracts = contracts;
         this.inFile = new CorrectRows(
@@ -75,7 +74,6 @@ public final class SubstituteValues implements Handler {
         editor.addItem(editor.column(lasting.column()), PROPERTY, item(lasting));
     }
 
-    /** Removes the replacements of a text from a column. */
     static void remove(ContractEditor editor, String column, String text) {
         editor.contract().reading().replacements().stream()
                 .filter(each -> each.column().equals(column) && each.text().equals(text))

@@ -30,7 +30,6 @@ public record Withdrawal(
         accepted = List.copyOf(accepted);
     }
 
-    /** Whether it is about a version. */
     public boolean covers(Version version) {
         FileRef stored = version.stored().file();
         return versions.contains(version.id())

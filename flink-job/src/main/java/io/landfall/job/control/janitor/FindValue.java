@@ -43,7 +43,6 @@ final class FindValue {
         boolean finds() throws IOException;
     }
 
-    /** Where a content has the value. */
     List<Where> in(KeptContent content) throws IOException {
         Set<Where> found = EnumSet.noneOf(Where.class);
         Set<RawCopy> seen = new HashSet<>();

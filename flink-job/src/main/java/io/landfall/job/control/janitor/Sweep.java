@@ -30,7 +30,6 @@ final class Sweep {
         this.dryRun = dryRun;
     }
 
-    /** Kinds of debris. */
     enum Kind {
         TEMPORARY,
         PART,

@@ -31,7 +31,6 @@ public record Order(String id, String verb, Map<String, String> arguments, Strin
         return new Order(id, command.verb(), command.arguments(), command.requestedBy());
     }
 
-    /** An argument. */
     public <T> Optional<T> find(Argument<T> argument) {
         return argument.in(arguments);
     }
@@ -66,7 +65,6 @@ public record Order(String id, String verb, Map<String, String> arguments, Strin
         return shortened(requestedBy);
     }
 
-    /** Whether a switch is on. */
     public boolean isOn(Argument<Boolean> argument) {
         return find(argument).orElse(false);
     }

@@ -31,7 +31,6 @@ public final class Words {
                 : Message.of("common.minutes").with("count", time.toMinutes());
     }
 
-    /** A length. */
     public static Message bytes(long bytes) {
         if (bytes < KILO) {
             return Message.of("common.bytes").with("count", bytes);

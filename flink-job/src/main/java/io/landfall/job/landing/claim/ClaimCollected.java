@@ -19,7 +19,6 @@ import java.util.Optional;
 public final class ClaimCollected {
     private final ClaimFiles files;
 
-    /** Claims on this file system. */
     public ClaimCollected(Hdfs hdfs) {
         this.files = new ClaimFiles(hdfs);
     }

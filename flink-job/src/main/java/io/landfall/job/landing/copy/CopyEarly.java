@@ -47,7 +47,6 @@ public final class CopyEarly {
     private final Semaphore atOnce = new Semaphore(1);
     private volatile long restUntil = System.nanoTime();
 
-    /** Copies from the inbox of these settings. */
     public CopyEarly(JobSettings settings, Hdfs hdfs) {
         this.settings = settings;
         this.hdfs = hdfs;

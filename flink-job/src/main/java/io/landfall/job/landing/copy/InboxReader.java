@@ -41,7 +41,6 @@ public final class InboxReader implements Inputs {
     private final Folders folders;
     private final CloudFolder cloud;
 
-    /** Gives the folder of a dataset. */
     private interface Folders {
         String of(String dataset) throws IOException;
     }

@@ -15,7 +15,6 @@ public interface Inputs {
     /**
      * A version of an input.
      *
-     * @param dataset the dataset that it is for
      * @param name its name in the dataset
      * @param bytes length
      * @param modified time of last change

@@ -16,7 +16,6 @@ public final class KeepInput {
     private final CopyFile copy;
     private final Hdfs hdfs;
 
-    /** Copies from the inbox to this file system. */
     public KeepInput(JobSettings settings, Hdfs hdfs) {
         this.copy = new CopyFile(new InboxReader(settings.inbox(), hdfs), hdfs);
         this.hdfs = hdfs;

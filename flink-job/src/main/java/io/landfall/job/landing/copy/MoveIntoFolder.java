@@ -19,7 +19,6 @@ public final class MoveIntoFolder {
     private final InboxReader inbox;
     private final Path root;
 
-    /** Moves files of this inbox. */
     public MoveIntoFolder(String inbox) {
         this.inbox = new InboxReader(inbox);
         this.root = Path.of(inbox);

@@ -70,7 +70,6 @@ final class TarOfCopies {
         return "originals-" + HexFormat.of().formatHex(digest.digest(), 0, 8) + ".tar";
     }
 
-    /** Writes it. */
     void write(OutputStream out) throws IOException {
         entry(out, NAMES, Instant.EPOCH, names);
         for (Copy copy : copies) {

@@ -34,7 +34,6 @@ public final class FileHistory {
 
     private final Hdfs hdfs;
 
-    /** The history on this file system. */
     public FileHistory(Hdfs hdfs) {
         this.hdfs = hdfs;
     }
@@ -89,7 +88,6 @@ public final class FileHistory {
             open = List.copyOf(open);
         }
 
-        /** The newest entry. */
         public Optional<LedgerEntry> newest() {
             return closed.isEmpty() ? Optional.empty() : Optional.of(closed.get(closed.size() - 1));
         }

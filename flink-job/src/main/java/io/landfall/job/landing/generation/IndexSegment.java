@@ -23,7 +23,6 @@ import java.util.UUID;
 record IndexSegment(String path, Set<Long> units, long start, long size) {
     private static final int LEAST_WINDOW = 64;
 
-    /** Writes a table. */
     static IndexSegment write(Hdfs hdfs, String folder, Set<Long> units, KeyTable table) throws IOException {
         int start = Integer.BYTES + units.size() * Long.BYTES;
         ByteBuffer bytes = ByteBuffer.allocate(start + table.size() * KeyTable.ENTRY_BYTES);
@@ -35,7 +34,6 @@ record IndexSegment(String path, Set<Long> units, long start, long size) {
         return new IndexSegment(path, Set.copyOf(units), start, table.size());
     }
 
-    /** Opens the segment at a path. */
     static IndexSegment open(Hdfs hdfs, String path) throws IOException {
         int count = ByteBuffer.wrap(hdfs.read(path, 0, Integer.BYTES)).getInt();
         ByteBuffer ids = ByteBuffer.wrap(hdfs.read(path, Integer.BYTES, count * Long.BYTES));
@@ -47,7 +45,6 @@ record IndexSegment(String path, Set<Long> units, long start, long size) {
         return new IndexSegment(path, units, start, (hdfs.length(path) - start) / KeyTable.ENTRY_BYTES);
     }
 
-    /** All entries. */
     KeyTable all(Hdfs hdfs) throws IOException {
         return read(hdfs, 0, size);
     }

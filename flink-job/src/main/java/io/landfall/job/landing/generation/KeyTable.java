@@ -70,7 +70,6 @@ record KeyTable(long[] keys, long[] values) {
         return false;
     }
 
-    /** The values of a key. */
     List<Long> find(long key) {
         int low = 0;
         int high = keys.length;

@@ -56,7 +56,6 @@ final class OpenUnits {
         claim.files().forEach(file -> byFile.put(file.file().fileId(), claim));
     }
 
-    /** The claim of the open unit that a file is in. */
     Optional<Claim> find(String fileId) {
         return Optional.ofNullable(byFile.get(fileId));
     }

@@ -38,7 +38,6 @@ public final class ReprocessFile {
     private final CommandLog commands;
     private final FileHistory history;
 
-    /** Claims on this file system. */
     public ReprocessFile(Hdfs hdfs) {
         this.hdfs = hdfs;
         this.commands = new CommandLog(hdfs);

@@ -23,7 +23,6 @@ public final class EraseCopies {
 
     private final Hdfs hdfs;
 
-    /** Removes copies from this file system. */
     public EraseCopies(Hdfs hdfs) {
         this.hdfs = hdfs;
     }

@@ -20,7 +20,6 @@ public interface Contestant extends AutoCloseable {
         return ProcessHandle.current().pid();
     }
 
-    /** Ends it. */
     @Override
     default void close() throws IOException {}
 }

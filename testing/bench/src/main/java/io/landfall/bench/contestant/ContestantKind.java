@@ -54,12 +54,10 @@ public enum ContestantKind {
         return heap;
     }
 
-    /** Whether it runs on Spark's jars. */
     public boolean isSpark() {
         return spark;
     }
 
-    /** Whether it can read the files of a case. */
     public boolean reads(BenchCase benchCase) {
         if (benchCase.hasKey()) {
             return this == LANDFALL || this == (benchCase == BenchCase.MERGE ? DUCKDB : POLARS);
@@ -72,7 +70,6 @@ public enum ContestantKind {
         };
     }
 
-    /** The contestant with this name. */
     public static Optional<ContestantKind> named(String word) {
         return Arrays.stream(values()).filter(one -> one.word.equals(word)).findFirst();
     }

@@ -52,7 +52,6 @@ public record RuleSql(Function<Column, String> value, BinaryOperator<String> mat
         }
     }
 
-    /** The SQL type of a column. */
     public static String type(ColumnType type) {
         if (type instanceof ColumnType.Text) {
             return "VARCHAR";

@@ -40,12 +40,10 @@ public enum BenchCase {
         this.title = title;
     }
 
-    /** The case with this name. */
     public static Optional<BenchCase> named(String word) {
         return Arrays.stream(values()).filter(one -> one.word().equals(word)).findFirst();
     }
 
-    /** The title of a case at a scale. */
     public static String title(String word, double scale) {
         String title = named(word).map(one -> one.title).orElse(word);
         return scale == 1 ? title : title + ", × " + scale;
@@ -71,7 +69,6 @@ public enum BenchCase {
         return files == 1 ? Math.max(10_000, Math.round(fileBytes * scale)) : fileBytes;
     }
 
-    /** Whether its contract has a key. */
     public boolean hasKey() {
         return dataset.equals(KeyedSensors.DATASET);
     }

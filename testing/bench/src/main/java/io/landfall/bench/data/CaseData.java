@@ -28,7 +28,6 @@ public record CaseData(Path folder, Contents contents) {
      * What the files hold.
      *
      * @param version of the generator
-     * @param name of the case
      * @param dataset the contract's id
      * @param seed what they were made from
      * @param files how many
@@ -49,18 +48,15 @@ public record CaseData(Path folder, Contents contents) {
             rejects = Map.copyOf(rejects);
         }
 
-        /** Bad rows. */
         public long bad() {
             return rejects.values().stream().mapToLong(Long::longValue).sum();
         }
 
-        /** Good rows. */
         public long good() {
             return rows - bad();
         }
     }
 
-    /** The data of a folder. */
     public static CaseData read(Path folder) throws IOException {
         Contents contents = Json.mapper().readValue(Files.readString(folder.resolve(CONTENTS)), Contents.class);
         return new CaseData(folder, contents);
@@ -77,7 +73,6 @@ public record CaseData(Path folder, Contents contents) {
                 Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(contents));
     }
 
-    /** Whether the data are a workbook, not text. */
     public boolean isWorkbook() {
         return contents.name().equals(BenchCase.WORKBOOK.word());
     }
@@ -129,7 +124,6 @@ public record CaseData(Path folder, Contents contents) {
                         rejects));
     }
 
-    /** The contract. */
     public DatasetContract contract() throws IOException {
         Path file = folder.resolve(contents.dataset() + ".odcs.yaml");
         return ContractReader.read(String.valueOf(file.getFileName()), Files.readAllBytes(file));

@@ -23,7 +23,6 @@ public final class Generator {
 
     private final Path root;
 
-    /** Keeps data below this folder. */
     public Generator(Path root) {
         this.root = root;
     }

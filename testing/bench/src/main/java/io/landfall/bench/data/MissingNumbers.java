@@ -11,7 +11,6 @@ import java.util.TreeMap;
 
 /** The generator writes "n/a" in place of some floating-point numbers. A drafted contract reads it as a missing value, so all contestants must. */
 public final class MissingNumbers {
-    /** The word. */
     public static final String WORD = "n/a";
 
     private MissingNumbers() {}

@@ -90,7 +90,6 @@ public final class LightCommand implements Callable<Integer> {
                     "Measures only a PDF after a rest, the pause of a redeploy, or both, in about two minutes a turn. The limits are those for 1.2.")
     private List<String> cold = new ArrayList<>();
 
-    /** Measures the tree below this home. */
     public LightCommand(Home home, Terminal terminal) {
         this.home = home;
         this.terminal = terminal;

@@ -56,7 +56,6 @@ public final class UploadCommand implements Callable<Integer> {
     @Option(names = "--write", description = "Write the results into docs/performance.md.")
     private boolean write;
 
-    /** Measures the tree below this home. */
     public UploadCommand(Home home, Terminal terminal) {
         this.home = home;
         this.terminal = terminal;

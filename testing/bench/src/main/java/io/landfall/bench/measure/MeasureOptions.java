@@ -31,7 +31,6 @@ public final class MeasureOptions {
     @Option(names = "--write", description = "Write the results into docs/performance.md.")
     private boolean write;
 
-    /** Seed of the data. */
     public long seed() {
         return seed;
     }

@@ -35,7 +35,6 @@ public final class ProcessMeter {
      */
     public record Cost(double cpuSeconds, long peakBytes) {}
 
-    /** Begins to measure processes. */
     public static ProcessMeter begin(List<Long> processes) {
         return new ProcessMeter(processes);
     }

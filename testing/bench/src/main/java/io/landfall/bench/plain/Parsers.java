@@ -18,7 +18,6 @@ final class Parsers {
 
     private Parsers() {}
 
-    /** Parses one field. */
     interface FieldParser {
         long parse(byte[] data, int start, int end);
     }

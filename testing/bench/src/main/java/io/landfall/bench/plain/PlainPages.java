@@ -40,7 +40,6 @@ abstract class PlainPages {
     /** The dictionary; without entries if it was not used. */
     abstract DictionaryPage dictionary();
 
-    /** Clears the page. */
     abstract void clear();
 
     /** Takes the rows of a batch, and ends pages that are full. */

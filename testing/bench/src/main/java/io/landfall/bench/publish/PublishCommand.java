@@ -52,7 +52,6 @@ public final class PublishCommand implements Callable<Integer> {
             description = "Length of the file, in GB (default: ${DEFAULT-VALUE}).")
     private double scale;
 
-    /** Measures the tree below this home. */
     public PublishCommand(Home home, Terminal terminal) {
         this.home = home;
         this.terminal = terminal;

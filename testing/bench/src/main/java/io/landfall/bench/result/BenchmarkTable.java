@@ -36,7 +36,6 @@ public final class BenchmarkTable {
         return lines;
     }
 
-    /** The table of one case in Markdown. */
     public static List<String> markdown(List<ContestantSummary> summaries, String caseName) {
         List<String> lines = new ArrayList<>();
         lines.add("| " + String.join(" | ", HEAD) + " |");

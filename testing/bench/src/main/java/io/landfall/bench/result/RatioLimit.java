@@ -7,7 +7,6 @@ import java.util.Optional;
 /**
  * The time that Landfall may take compared with another contestant, at full scale.
  *
- * @param caseName the case
  * @param contestant compared with which
  * @param wall largest ratio of Landfall's wall time to the contestant's
  */
@@ -29,7 +28,6 @@ public record RatioLimit(String caseName, String contestant, double wall) {
     /** The limits of {@code ./landfall draft}. */
     static final List<RatioLimit> DRAFT = List.of(new RatioLimit("workbook", "calamine", 2));
 
-    /** The cases that have a limit. */
     public static List<String> cases() {
         return FROM_DROP.stream().map(RatioLimit::caseName).distinct().toList();
     }
@@ -47,7 +45,6 @@ public record RatioLimit(String caseName, String contestant, double wall) {
                 .findFirst();
     }
 
-    /** Whether this ratio meets it. */
     public boolean isMet(double wallRatio) {
         return wallRatio <= wall;
     }

@@ -6,7 +6,6 @@ import java.util.TreeMap;
 /**
  * One run of one contestant, checked.
  *
- * @param caseName the case
  * @param contestant who ran
  * @param run number of the run, from 0
  * @param warmUp whether it is thrown away

@@ -11,7 +11,6 @@ import java.util.List;
  */
 public record Latencies(String title, double settleSeconds, List<Double> seconds) {
 
-    /** Sorts. */
     public Latencies {
         seconds = seconds.stream().sorted().toList();
     }

@@ -88,7 +88,6 @@ public final class ScaleCommand implements Callable<Integer> {
             description = "Runs of each, but one of what is over 4 GB (default: ${DEFAULT-VALUE}).")
     private int runs;
 
-    /** Measures the tree below this home. */
     public ScaleCommand(Home home, Terminal terminal) {
         this.home = home;
         this.terminal = terminal;

@@ -69,7 +69,6 @@ final class ScaleRun implements Closeable {
         }
     }
 
-    /** Files of one length. */
     record Load(int files, long fileBytes) {}
 
     ScaleRun(Path home, Path folder, long seed, int runs, Terminal terminal) {

@@ -51,17 +51,14 @@ final class ScaleTable {
         return format("%.2f s", latencies.quantile(part) - latencies.settleSeconds());
     }
 
-    /** A line for the terminal. */
     static String line(ScaleResult result) {
         return line(RESULT, result);
     }
 
-    /** A line for the terminal. */
     static String line(Latencies latencies) {
         return line(LATENCY, latencies);
     }
 
-    /** A line for the terminal. */
     static String line(RulesCost cost) {
         return line(RULES, cost);
     }

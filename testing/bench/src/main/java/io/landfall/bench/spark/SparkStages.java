@@ -19,7 +19,6 @@ import org.apache.spark.sql.SparkSession;
 public final class SparkStages implements Contestant {
     private final SparkSession spark;
 
-    /** Starts a session. */
     public SparkStages(ContestantOptions options) {
         this.spark = LocalSpark.start(options);
     }

@@ -19,7 +19,6 @@ import org.apache.spark.sql.streaming.Trigger;
 public final class SparkStreaming implements Contestant {
     private final SparkSession spark;
 
-    /** Starts a session. */
     public SparkStreaming(ContestantOptions options) {
         this.spark = LocalSpark.start(options);
     }

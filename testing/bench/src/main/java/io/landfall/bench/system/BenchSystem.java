@@ -129,7 +129,6 @@ final class BenchSystem {
         return system.settings().path(Setting.INBOX);
     }
 
-    /** The settle time. */
     Duration settle() {
         String text = Setting.SETTLE.defaultValue();
         return Duration.parse("PT" + text);

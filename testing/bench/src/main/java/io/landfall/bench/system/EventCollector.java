@@ -79,7 +79,6 @@ final class EventCollector {
         return lastSealed();
     }
 
-    /** The answer to a command. */
     synchronized EventData.CommandResult awaitAnswer(String commandId, Duration patience)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
@@ -89,7 +88,6 @@ final class EventCollector {
         return Optional.ofNullable(answers.remove(commandId)).orElseThrow();
     }
 
-    /** The event of each sealed file. */
     synchronized List<EventData.FileSealed> sealedFiles() {
         return List.copyOf(sealed.values());
     }

@@ -233,7 +233,6 @@ public final class LandfallContestant implements Contestant {
         return events.sealedFiles();
     }
 
-    /** The settle time. */
     public Duration settle() {
         return system.settle();
     }
@@ -243,7 +242,6 @@ public final class LandfallContestant implements Contestant {
         return system.nameNodeCalls();
     }
 
-    /** Bytes of the newest checkpoint. */
     public long checkpointBytes() throws IOException, InterruptedException {
         return system.checkpointBytes();
     }

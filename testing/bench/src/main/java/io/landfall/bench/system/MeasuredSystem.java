@@ -38,7 +38,6 @@ public final class MeasuredSystem {
         void measure(LandfallContestant landfall) throws Exception;
     }
 
-    /** Writes a single contract. */
     public static Contracts contract(String dataset, String text) {
         return folder -> {
             Path datasets = folder.resolve("contracts");

@@ -76,7 +76,6 @@ public final class TopicCommand implements Callable<Integer> {
     @Option(names = "--key", description = "Station and time are a key, of which the last row counts.")
     private boolean hasKey;
 
-    /** Measures the tree below this home. */
     public TopicCommand(Home home, Terminal terminal) {
         this.home = home;
         this.terminal = terminal;

@@ -98,7 +98,6 @@ public final class WindowsCommand implements Callable<Integer> {
             description = "How long they come, after 40 seconds that warm up (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    /** Measures the tree below this home. */
     public WindowsCommand(Home home, Terminal terminal) {
         this.home = home;
         this.terminal = terminal;

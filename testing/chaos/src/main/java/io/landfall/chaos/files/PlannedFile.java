@@ -22,7 +22,6 @@ public record PlannedFile(int number, Dialect dialect, int rows, long seed, Mess
         this(number, dialect, rows, seed, Mess.NONE);
     }
 
-    /** The datasets of all files. */
     public static List<String> datasets() {
         return Stream.concat(Stream.of(Dialect.values()).map(Dialect::dataset), Stream.of(Mess.DATASET))
                 .toList();
@@ -41,7 +40,6 @@ public record PlannedFile(int number, Dialect dialect, int rows, long seed, Mess
         return dataset() + "/" + name();
     }
 
-    /** The id of one of its rows. */
     public long id(long row) {
         return number * 10_000_000L + row;
     }

@@ -14,7 +14,6 @@ import java.util.random.RandomGenerator;
 /**
  * Everything that a run decides by chance, decided beforehand by its seed.
  *
- * @param seed the seed
  * @param files all files, in the order in which they are dropped
  * @param kills all kills, in order
  * @param savepointBefore the kill before which the savepoint is taken, from 0
@@ -63,7 +62,6 @@ public record ChaosPlan(long seed, List<PlannedFile> files, List<Kill> kills, in
         }
     }
 
-    /** The plan of a seed. */
     public static ChaosPlan of(long seed, int files, int rows, int kills) {
         Random random = new Random(seed);
         List<PlannedFile> planned = new ArrayList<>();

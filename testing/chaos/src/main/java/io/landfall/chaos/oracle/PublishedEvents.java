@@ -38,7 +38,6 @@ public final class PublishedEvents implements AutoCloseable {
     private int events;
     private int repeated;
 
-    /** The events of a broker. */
     public static PublishedEvents at(String bootstrapServers) {
         return new PublishedEvents(new KafkaConsumer<>(
                 Map.of(
@@ -103,7 +102,6 @@ public final class PublishedEvents implements AutoCloseable {
         }
     }
 
-    /** Names a stage of a generation of a file. */
     static String key(String fileId, int generation, String stage) {
         return fileId + "-g" + generation + " " + stage;
     }

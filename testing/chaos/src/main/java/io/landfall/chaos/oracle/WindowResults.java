@@ -38,7 +38,6 @@ public final class WindowResults implements AutoCloseable {
         consumer.assign(List.of(new TopicPartition(topic, 0), new TopicPartition(late, 0)));
     }
 
-    /** A line. */
     public static String line(long start, long group, long rows, long sum) {
         return Instant.ofEpochMilli(start) + " " + group + " " + rows + " " + sum;
     }

@@ -50,7 +50,6 @@ final class Measurements {
     private final long begin = System.nanoTime();
     private final Map<Measure, Map<String, XYSeries>> values = new EnumMap<>(Measure.class);
 
-    /** What is measured. */
     enum Measure {
         /** What a garbage collection leaves. */
         MEMORY("live memory of processes, MB", 20),

@@ -62,7 +62,6 @@ final class ProgressLine {
                         glance.job()));
     }
 
-    /** Prints what is being done. */
     void print(String what) {
         long seconds = Duration.ofNanos(System.nanoTime() - begin).toSeconds();
         String line = "%02d:%02d  %s".formatted(seconds / 60, seconds % 60, what);

@@ -97,7 +97,6 @@ public final class Supervisor {
         }
     }
 
-    /** Keeps one process up. */
     private final class KeepUp {
         private final String name;
         private ProcessSpec spec;

@@ -32,7 +32,6 @@ final class Entries {
         this.dataset = dataset;
     }
 
-    /** The entry of a generation in a unit. */
     Optional<LedgerEntry> find(FileRef file, String unit) throws IOException {
         return Optional.ofNullable(read(unit).get(file.key()));
     }

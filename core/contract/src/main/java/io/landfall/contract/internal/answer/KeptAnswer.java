@@ -20,7 +20,6 @@ public record KeptAnswer(
         String answer,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> files,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String text) {
-    /** The property of the contract. */
     public static final String PROPERTY = "landfall.answers";
 
     private static final int MAX_TEXT = 250;

@@ -73,7 +73,6 @@ public final class CodeQuestion {
                         new Choice(Question.REFUSE, Message.of("question.refuse"))));
     }
 
-    /** Whether an id is that of such a question. */
     public static boolean hasId(String id) {
         return id.startsWith(Question.Kind.COLUMN.topic("") + ":")
                 && (id.endsWith("@" + SCOPE) || id.endsWith("@" + SCOPE_OF_WORDS));

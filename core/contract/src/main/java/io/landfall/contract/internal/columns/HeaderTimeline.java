@@ -51,7 +51,6 @@ public record HeaderTimeline(
         }
     }
 
-    /** Where that of a dataset is kept. */
     public static String path(String dataset) {
         return Layout.SHOWN + "/" + dataset + "/headers.json";
     }

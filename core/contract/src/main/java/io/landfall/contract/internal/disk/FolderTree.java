@@ -21,7 +21,6 @@ public final class FolderTree {
         }
     }
 
-    /** Removes it if it is there. */
     public static void remove(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;

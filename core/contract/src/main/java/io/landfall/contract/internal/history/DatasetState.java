@@ -172,7 +172,6 @@ public final class DatasetState {
         return all(byPath.getOrDefault(path, List.of()));
     }
 
-    /** The versions with these bytes. */
     public List<Version> versionsWith(String sha256) {
         return all(byContent.getOrDefault(sha256, List.of()));
     }
@@ -275,7 +274,6 @@ public final class DatasetState {
         return counts(version) ? version.stored().rows() - ended(version.id()).size() : 0;
     }
 
-    /** The state of the file at a path. */
     public FileStatus status(Place place) {
         return switch (place.outcome()) {
             case ASKS -> FileStatus.WAITS;
@@ -305,7 +303,6 @@ public final class DatasetState {
         return own == FileStatus.REPLACED || own == FileStatus.LEFT_OUT ? own : FileStatus.COPY;
     }
 
-    /** The state of one version. */
     public FileStatus status(Version version) {
         return switch (version.status()) {
             case ACCEPTED -> {

@@ -36,7 +36,6 @@ public final class History {
         this.dataset = dataset;
     }
 
-    /** The history as it is now. */
     public static History read(LedgerFiles files, String dataset) throws IOException {
         History history = new History(files, dataset);
         history.refresh();

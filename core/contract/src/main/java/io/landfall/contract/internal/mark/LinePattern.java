@@ -64,7 +64,6 @@ public record LinePattern(
         return new LinePattern(column, whole, start, end, empty, outline, indent, traits);
     }
 
-    /** The same with one more trait. */
     public LinePattern with(Trait trait) {
         return new LinePattern(
                 in,

@@ -34,7 +34,6 @@ public record Mark(
         Optional<LinePattern> like,
         int level,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> sums) {
-    /** The property of the contract. */
     public static final String PROPERTY = "landfall.marks";
 
     /** The most characters of a text in a mark. */
@@ -72,7 +71,6 @@ public record Mark(
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        /** The marks of this kind. */
         public List<Mark> among(List<Mark> marks) {
             return marks.stream().filter(each -> each.mark == this).toList();
         }
@@ -88,17 +86,14 @@ public record Mark(
         return new Mark(kind, value, title, List.of(), 0, 0, Optional.empty(), 0, List.of());
     }
 
-    /** Of a header. */
     public static Mark ofHeader(List<String> names, int rows, int nth, String title) {
         return new Mark(Kind.HEADER, "", title, names, rows, nth, Optional.empty(), 0, List.of());
     }
 
-    /** Of the first and the last column. */
     public static Mark ofColumns(String first, String last) {
         return new Mark(Kind.COLUMNS, "", "", List.of(first, last), 0, 0, Optional.empty(), 0, List.of());
     }
 
-    /** Of lines. */
     public static Mark ofLines(Kind kind, LinePattern like) {
         return new Mark(kind, "", "", List.of(), 0, 0, Optional.of(like), 0, List.of());
     }
@@ -108,17 +103,14 @@ public record Mark(
         return new Mark(mark, value, title, names, count > 1 ? count : 0, nth, like, first, sums);
     }
 
-    /** The same with another value. */
     public Mark withValue(String other) {
         return new Mark(mark, other, title, names, rows, nth, like, level, sums);
     }
 
-    /** The same with other names. */
     public Mark withNames(List<String> others) {
         return new Mark(mark, value, title, others, rows, nth, like, level, sums);
     }
 
-    /** The same with other columns of sums. */
     public Mark withSums(List<String> columns) {
         return new Mark(mark, value, title, names, rows, nth, like, level, columns);
     }

@@ -40,7 +40,6 @@ public record TargetGaps(List<Gap> gaps) {
                 .orElse(List.of());
     }
 
-    /** The datasets that have gaps. */
     public static List<String> datasets(LedgerFiles files) throws IOException {
         return files.names(FOLDER).stream()
                 .filter(name -> name.endsWith(SUFFIX))

@@ -138,7 +138,6 @@ public record Recording(TimeBase time, Optional<String> phase, List<Column> chan
         return "(ROW() - 1) / " + rate.stripTrailingZeros().toPlainString();
     }
 
-    /** The rate in such a formula. */
     public static Optional<BigDecimal> rateIn(String formula) {
         Matcher rate = BY_RATE.matcher(formula);
         return rate.matches() ? Optional.of(new BigDecimal(rate.group(1))) : Optional.empty();

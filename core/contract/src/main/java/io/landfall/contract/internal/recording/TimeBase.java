@@ -16,7 +16,6 @@ import java.util.stream.Stream;
     @JsonSubTypes.Type(value = TimeBase.Elapsed.class, name = "elapsed")
 })
 public sealed interface TimeBase {
-    /** The name of the column with the time. */
     String column();
 
     /** A column of timestamps or dates. */
@@ -104,7 +103,6 @@ public sealed interface TimeBase {
             return divisor;
         }
 
-        /** A value of this unit in seconds. */
         public double toSeconds(double value) {
             return value * factor / divisor;
         }

@@ -6,7 +6,6 @@ import java.util.concurrent.ThreadFactory;
 public final class Daemons {
     private Daemons() {}
 
-    /** Starts one. */
     public static Thread start(String name, Runnable work) {
         Thread thread = named(name).newThread(work);
         thread.start();

@@ -23,7 +23,6 @@ public record TitleCell(String after, String before, String below, String above)
         return new TitleCell(after, before, "", "");
     }
 
-    /** Reads the value of the property. */
     public static TitleCell of(JsonNode value) {
         return new TitleCell(
                 value.isTextual() ? value.asText() : value.path("after").asText(),

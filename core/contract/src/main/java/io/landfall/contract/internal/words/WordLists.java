@@ -19,7 +19,6 @@ public final class WordLists {
         return Resources.properties(Resources.bytes(WordLists.class, "words_" + language + ".properties"));
     }
 
-    /** The entries of a list. */
     public static List<String> list(String key) {
         return LANGUAGES.stream()
                 .flatMap(language -> Stream.of(language.getProperty(key, "").split("\\|", -1)))

@@ -59,7 +59,6 @@ public abstract sealed class ColumnEncoder permits NumberColumnEncoder, TextColu
     /** Discards the values of the open page and the dictionary. */
     abstract void forget();
 
-    /** Adds the selected rows of a vector. */
     public final void append(ColumnVector vector, int[] selection, int selected) throws IOException {
         for (int from = 0; from < selected; ) {
             int to = from + Math.min(selected - from, pageRows - rows);

@@ -24,7 +24,6 @@ public final class EncoderBuffers {
         return present;
     }
 
-    /** The buffer for the page that is being written. */
     LittleEndianBuffer page() {
         return page;
     }

@@ -47,7 +47,6 @@ final class LittleEndianBuffer {
         used += Integer.BYTES;
     }
 
-    /** Overwrites an int. */
     void setInt(int at, int value) {
         INTS.set(bytes, at, value);
     }

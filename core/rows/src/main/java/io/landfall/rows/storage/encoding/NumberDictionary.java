@@ -18,7 +18,6 @@ final class NumberDictionary {
 
     private int shift = Long.SIZE - 11;
 
-    /** Creates a dictionary with a maximum number of values. */
     NumberDictionary(int limit) {
         this.limit = limit;
     }

@@ -50,7 +50,6 @@ final class RunLengthEncoder {
         return i - from;
     }
 
-    /** Encodes a run of the same value. */
     static void encodeRun(int value, int times, int width, LittleEndianBuffer out) {
         out.putVarInt((long) times << 1);
         for (int bits = 0; bits < width; bits += Byte.SIZE) {

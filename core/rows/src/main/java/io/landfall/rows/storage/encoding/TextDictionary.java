@@ -36,7 +36,6 @@ final class TextDictionary {
         Arrays.fill(table, 0);
     }
 
-    /** The array that contains the texts. */
     byte[] bytes() {
         return bytes;
     }

@@ -34,12 +34,10 @@ public final class SampleRows {
     private long wanted;
     private long rows;
 
-    /** Takes rows under this contract. */
     public SampleRows(DatasetContract contract) {
         this(PartSchema.curated(contract));
     }
 
-    /** Takes rows of parts with this schema. */
     public SampleRows(MessageType schema) {
         this.columns = schema.getFields().subList(0, schema.getFieldCount() - PartSchema.PROVENANCE).stream()
                 .map(field -> new Described(field.asPrimitiveType()))
@@ -67,7 +65,6 @@ public final class SampleRows {
         return rows >= Math.max(MOST_DESCRIBED, wanted);
     }
 
-    /** Adds the selected rows of a batch. */
     public void add(TypedBatch batch) {
         for (int n = 0; n < batch.selected() && !isFull(); n++) {
             int row = batch.selectedRow(n);
@@ -75,7 +72,6 @@ public final class SampleRows {
         }
     }
 
-    /** Adds a stored row. */
     public void add(Group row) {
         add(column -> row.getFieldRepetitionCount(column) == 0
                 ? Optional.empty()

@@ -31,7 +31,6 @@ public final class ShortNumberParser {
         return (magnitude ^ -sign) + sign;
     }
 
-    /** Number of its decimal places. */
     public int scale() {
         return scale;
     }
