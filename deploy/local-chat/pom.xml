@@ -77,6 +77,7 @@
               <skip>false</skip>
               <includes>
                 <include>**/Browser*.class</include>
+                <include>**/TestChat.class</include>
               </includes>
             </configuration>
           </execution>

@@ -58,7 +58,8 @@ class AuditPageTest {
         Version version = files.stored(name, "North", 20);
         write(
                 AuditLayout.finding(version.stored().file()),
-                LateAudit.of(new Statement(List.of("Amount"), List.of(items))).orElseThrow());
+                LateAudit.of(new Statement(List.of("Amount"), List.of(items)), List.of())
+                        .orElseThrow());
         return version;
     }
 

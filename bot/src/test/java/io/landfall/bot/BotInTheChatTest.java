@@ -3,7 +3,7 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.chat.ChatServer;
-import io.landfall.chat.botapi.SimulatedError;
+import io.landfall.chat.TestChat;
 import io.landfall.chat.telegram.InlineButton;
 import io.landfall.chat.telegram.Message;
 import io.landfall.contract.event.DeploymentStep;
@@ -42,12 +42,12 @@ class BotInTheChatTest {
     @TempDir
     private Path folder;
 
-    private ChatServer chat;
+    private TestChat chat;
     private RunningBot bot;
 
     @BeforeEach
     void start() throws IOException {
-        chat = ChatServer.start(0, folder.resolve("chat"), "local");
+        chat = TestChat.start(0, folder.resolve("chat"), "local");
         bot = RunningBot.start(chat.address(), folder);
     }
 
@@ -258,7 +258,7 @@ class BotInTheChatTest {
 
     @Test
     void waitsWhenTelegramSaysThatItIsTooFast() throws Exception {
-        chat.simulate(SimulatedError.tooManyRequests("sendMessage", 1, 2));
+        chat.simulate(TestChat.tooManyRequests("sendMessage", 1, 2));
         bot.take(TestEvents.arrived(FILE));
         await(message -> text(message).contains("weather.csv"));
 
@@ -269,7 +269,7 @@ class BotInTheChatTest {
     void changesAMessageOnceMoreWithoutHarmWhenTheAnswerWasLost() throws Exception {
         bot.take(TestEvents.arrived(FILE));
         await(message -> text(message).contains("Copying"));
-        chat.simulate(SimulatedError.lostAnswers("editMessageText", 1));
+        chat.simulate(TestChat.lostAnswers("editMessageText", 1));
         bot.take(TestEvents.landed(FILE));
         await(message -> text(message).contains("Checking"));
         TestEvents.wholeWay(FILE).forEach(bot::take);
@@ -280,8 +280,8 @@ class BotInTheChatTest {
 
     @Test
     void survivesTelegramBeingIll() throws Exception {
-        chat.simulate(SimulatedError.failing("sendMessage", 502, 2));
-        chat.simulate(SimulatedError.failing("getUpdates", 500, 2));
+        chat.simulate(TestChat.failing("sendMessage", 502, 2));
+        chat.simulate(TestChat.failing("getUpdates", 500, 2));
         bot.take(TestEvents.arrived(FILE));
         chat.sendAsUser(ChatServer.YOU, "/help");
         await(message -> text(message).startsWith("⏳ weather.csv"));

@@ -3,7 +3,7 @@ package io.landfall.bot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.bot.state.database.Database;
-import io.landfall.chat.ChatServer;
+import io.landfall.chat.TestChat;
 import io.landfall.servers.ServerProcess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +29,7 @@ class BotMainTest {
     private Path folder;
 
     private final Socket closed = new Socket();
-    private ChatServer chat;
+    private TestChat chat;
 
     /** What the process printed on its error output, and how it ended. */
     private record Ended(int code, List<String> errors) {}
@@ -37,7 +37,7 @@ class BotMainTest {
     @BeforeEach
     void start() throws IOException {
         closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        chat = ChatServer.start(0, folder.resolve("chat"), "local");
+        chat = TestChat.start(0, folder.resolve("chat"), "local");
     }
 
     @AfterEach

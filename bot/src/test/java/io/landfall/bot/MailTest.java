@@ -6,7 +6,7 @@ import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.landfall.bot.mail.MailAccount;
-import io.landfall.chat.ChatServer;
+import io.landfall.chat.TestChat;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.EventData.MountState;
 import io.landfall.contract.event.StageEvent;
@@ -51,7 +51,7 @@ class MailTest {
                 "landfall@example.org",
                 List.of("office@example.org"));
         assertThat(account.problems()).isEmpty();
-        try (ChatServer chat = ChatServer.start(0, folder.resolve("chat"), "local");
+        try (TestChat chat = TestChat.start(0, folder.resolve("chat"), "local");
                 RunningBot bot = RunningBot.start(chat.address(), folder, Optional.of(account))) {
             assertThat(bot.post("/system/mail/add", "address=lab%40example.org"))
                     .contains("lab@example.org");

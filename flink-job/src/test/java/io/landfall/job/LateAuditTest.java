@@ -324,7 +324,8 @@ class LateAuditTest {
 
     private static Optional<LateAudit> leftOut(Statement.Kind kind) {
         return LateAudit.of(
-                new Statement(List.of("Amount"), List.of(new Statement.Item(kind, 1, List.of(BigDecimal.TEN)))));
+                new Statement(List.of("Amount"), List.of(new Statement.Item(kind, 1, List.of(BigDecimal.TEN)))),
+                List.of());
     }
 
     /** As a job that has just started. */

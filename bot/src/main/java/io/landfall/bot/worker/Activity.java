@@ -24,7 +24,6 @@ public final class Activity {
         this.last = clock.instant();
     }
 
-    /** Something has happened. */
     public synchronized void notice() {
         last = clock.instant();
         slowed.forEach(Signal::raise);

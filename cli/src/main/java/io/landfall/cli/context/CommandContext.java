@@ -1,5 +1,6 @@
 package io.landfall.cli.context;
 
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.deployer.status.Installation;
 import io.landfall.deployer.terminal.Terminal;
 import java.io.IOException;
@@ -10,16 +11,9 @@ import java.io.IOException;
  * @param terminal where it writes
  * @param source describes the Landfall that it is for; called when the command runs, so that help needs no settings
  */
-public record CommandContext(Terminal terminal, InstallationSource source) {
-
-    /** Reads the settings of an installation. */
-    @FunctionalInterface
-    public interface InstallationSource {
-        /** The installation that the settings describe now. */
-        Installation read() throws IOException;
-    }
+public record CommandContext(Terminal terminal, IoSupplier<Installation> source) {
 
     public Installation installation() throws IOException {
-        return source.read();
+        return source.get();
     }
 }

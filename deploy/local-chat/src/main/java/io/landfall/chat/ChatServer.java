@@ -3,13 +3,10 @@ package io.landfall.chat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.landfall.chat.botapi.BotApi;
-import io.landfall.chat.botapi.SimulatedError;
 import io.landfall.chat.http.HttpReply;
-import io.landfall.chat.http.Upload;
 import io.landfall.chat.page.ChatPage;
 import io.landfall.chat.room.Room;
 import io.landfall.chat.room.RoomException;
-import io.landfall.chat.room.StoredFile;
 import io.landfall.chat.telegram.Message;
 import io.landfall.guard.CrossOriginCheck;
 import java.io.Closeable;
@@ -19,34 +16,19 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The local chat: a Bot API server with a web page in the place of Telegram's clients, on the loopback interface unless
  * configured otherwise.
- *
- * <p>A test of a bot embeds it, points the bot to {@link #address} with its token, and acts as a user:
- *
- * <pre>{@code
- * try (ChatServer chat = ChatServer.start(0, folder, "local")) {
- *     // … start the bot with the Bot API at chat.address() and the token "local" …
- *     chat.sendAsUser(ChatServer.YOU, "/start");
- *     Message hello = chat.awaitMessage(ChatServer.YOU, m -> m.from().isBot(), Duration.ofSeconds(10));
- *     chat.press(ChatServer.YOU, hello.messageId(), "files");
- *     List<Message> all = chat.messages(ChatServer.YOU);
- * }
- * }</pre>
  */
 public final class ChatServer implements Closeable {
     /** User id, and chat id, of the user that the page begins with. */
@@ -125,48 +107,17 @@ public final class ChatServer implements Closeable {
         return perform(() -> room.sendAsUser(userId, text));
     }
 
-    public Message sendAsUser(long userId, String name, byte[] content) {
-        return perform(() -> {
-            Path incoming = Files.write(room.incomingFile(), content);
-            return room.sendAsUser(userId, room.keep(new Upload(incoming, name, "")));
-        });
-    }
-
-    /** Presses an inline button of a message as one of the users. Returns the id of the callback query. */
-    public String press(long userId, int messageId, String data) {
-        return perform(() -> room.press(userId, messageId, data));
-    }
-
-    /** All messages of a chat as they are now, oldest first. */
-    public List<Message> messages(long chatId) {
-        return room.messages(chatId);
-    }
-
-    /**
-     * Waits until a message of a chat is as wanted; it may be there already.
-     *
-     * @throws IllegalStateException if there is none in time; its message lists the messages
-     */
-    public Message awaitMessage(long chatId, Predicate<Message> wanted, Duration longest) throws InterruptedException {
-        return room.await(chatId, wanted, longest)
-                .orElseThrow(() -> new IllegalStateException(
-                        "no such message within %s; there are %s".formatted(longest, room.messages(chatId))));
-    }
-
-    /** Where the bytes of a document are; absent if no file has this id. */
-    public Optional<Path> file(String fileId) {
-        Optional<StoredFile> file = room.file(fileId);
-        return file.map(room::path);
-    }
-
     /** Updates that the bot has not confirmed. */
     public int pendingUpdates() {
         return room.pendingUpdates();
     }
 
-    /** Lets the next calls of the Bot API fail. */
-    public void simulate(SimulatedError simulatedError) {
-        botApi.simulate(simulatedError);
+    Room room() {
+        return room;
+    }
+
+    BotApi botApi() {
+        return botApi;
     }
 
     /** Ends all requests that wait, and frees port and folder. What was said stays in the folder. */
@@ -211,7 +162,7 @@ public final class ChatServer implements Closeable {
         }
     }
 
-    private static <T> T perform(UserAction<T> deed) {
+    static <T> T perform(UserAction<T> deed) {
         try {
             return deed.run();
         } catch (RoomException e) {
@@ -223,7 +174,7 @@ public final class ChatServer implements Closeable {
 
     /** What a user does. */
     @FunctionalInterface
-    private interface UserAction<T> {
+    interface UserAction<T> {
         T run() throws RoomException, IOException;
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.landfall.chat.botapi.SimulatedError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,12 +20,12 @@ final class BotApiTest {
     @TempDir
     private Path folder;
 
-    private ChatServer chat;
+    private TestChat chat;
     private BotClient bot;
 
     @BeforeEach
     void start() throws IOException {
-        chat = ChatServer.start(0, folder.resolve("chat"), "local");
+        chat = TestChat.start(0, folder.resolve("chat"), "local");
         bot = new BotClient(chat);
     }
 
@@ -228,14 +227,14 @@ final class BotApiTest {
 
     @Test
     void makesTroubleWhenAsked() throws Exception {
-        chat.simulate(SimulatedError.tooManyRequests("sendMessage", 3, 1));
+        chat.simulate(TestChat.tooManyRequests("sendMessage", 3, 1));
         BotClient.Answer slow = bot.call("sendMessage", text("x"));
         assertThat(slow.status()).isEqualTo(429);
         assertThat(slow.json().at("/parameters/retry_after").asInt()).isEqualTo(3);
         assertThat(slow.description()).isEqualTo("Too Many Requests: retry after 3");
         assertThat(chat.messages(YOU)).isEmpty();
 
-        chat.simulate(SimulatedError.lostAnswers("sendMessage", 1));
+        chat.simulate(TestChat.lostAnswers("sendMessage", 1));
         assertThatThrownBy(() -> bot.call("sendMessage", text("done, but the answer is lost")))
                 .isInstanceOf(IOException.class);
         assertThat(chat.messages(YOU)).hasSize(1);

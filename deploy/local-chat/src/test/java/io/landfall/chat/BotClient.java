@@ -23,7 +23,7 @@ final class BotClient {
     private final URI server;
     private final String token;
 
-    BotClient(ChatServer chat) {
+    BotClient(TestChat chat) {
         this(chat.address(), "local");
     }
 

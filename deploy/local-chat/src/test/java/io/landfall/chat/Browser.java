@@ -76,7 +76,7 @@ public final class Browser implements AutoCloseable {
         return driver;
     }
 
-    void open(ChatServer chat) {
+    void open(TestChat chat) {
         driver.get(chat.address().toString());
         await("body[data-chat=open]");
     }

@@ -31,7 +31,7 @@ final class ChatPageTest {
     private static @Nullable Browser running;
     private static int tests;
 
-    private ChatServer chat;
+    private TestChat chat;
     private BotClient bot;
     private Browser browser;
 
@@ -50,7 +50,7 @@ final class ChatPageTest {
     @BeforeEach
     void startChat() throws IOException {
         browser = Objects.requireNonNull(running);
-        chat = ChatServer.start(0, folder.resolve("chat-" + tests++), "local");
+        chat = TestChat.start(0, folder.resolve("chat-" + tests++), "local");
         bot = new BotClient(chat);
         browser.size(1200, 840);
         browser.theme("light");
@@ -222,14 +222,14 @@ final class ChatPageTest {
     void comesBackByItselfAfterTheServerWasAway() throws IOException, InterruptedException {
         Path data = folder.resolve("away");
         int port;
-        try (ChatServer first = ChatServer.start(0, data, "local")) {
+        try (TestChat first = TestChat.start(0, data, "local")) {
             port = first.port();
             browser.open(first);
             new BotClient(first).sendMessage(ChatServer.YOU, "before");
             browser.await(".bot .text", "before");
         }
         browser.await("#state", "connecting");
-        try (ChatServer again = ChatServer.start(port, data, "local")) {
+        try (TestChat again = TestChat.start(port, data, "local")) {
             new BotClient(again).sendMessage(ChatServer.YOU, "after");
             browser.await(".bot .text", "after");
             assertThat(browser.all(".row.bot")).hasSize(2);

@@ -52,7 +52,7 @@ final class DayOfFiles {
 
     private DayOfFiles() {}
 
-    static void play(ChatServer chat) throws IOException, InterruptedException {
+    static void play(TestChat chat) throws IOException, InterruptedException {
         BotClient bot = new BotClient(chat);
         bot.call("setMyCommands", COMMANDS).result();
         chat.sendAsUser(ChatServer.YOU, "/start");

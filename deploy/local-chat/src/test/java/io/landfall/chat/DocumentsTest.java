@@ -27,12 +27,12 @@ final class DocumentsTest {
     private Path folder;
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private ChatServer chat;
+    private TestChat chat;
     private BotClient bot;
 
     @BeforeEach
     void start() throws IOException {
-        chat = ChatServer.start(0, folder.resolve("chat"), "local");
+        chat = TestChat.start(0, folder.resolve("chat"), "local");
         bot = new BotClient(chat);
     }
 

@@ -19,11 +19,11 @@ final class GuardTest {
     @TempDir
     private Path folder;
 
-    private ChatServer chat;
+    private TestChat chat;
 
     @BeforeEach
     void start() throws IOException {
-        chat = ChatServer.start(0, folder.resolve("chat"), "local");
+        chat = TestChat.start(0, folder.resolve("chat"), "local");
     }
 
     @AfterEach

@@ -37,11 +37,11 @@ final class MemoryTest {
     @Test
     void showsTheSameChatsAfterARestart() throws Exception {
         List<Message> before;
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             DayOfFiles.play(chat);
             before = chat.messages(YOU);
         }
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             assertThat(before).hasSizeGreaterThan(8);
             assertThat(chat.messages(YOU)).isEqualTo(before);
             assertThat(chat.messages(ChatServer.GUEST)).hasSize(2);
@@ -59,7 +59,7 @@ final class MemoryTest {
     void letsAllNumbersGrowOn() throws Exception {
         long lastUpdate;
         int lastMessage;
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             BotClient bot = new BotClient(chat);
             chat.sendAsUser(YOU, "one");
             lastUpdate = bot.updates(0, 0).get(0).path("update_id").asLong();
@@ -68,7 +68,7 @@ final class MemoryTest {
             bot.call("deleteMessage", "{\"chat_id\":1001,\"message_id\":" + lastMessage + "}")
                     .result();
         }
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             BotClient bot = new BotClient(chat);
             assertThat(bot.updates(0, 0)).as("confirmed stays confirmed").isEmpty();
             assertThat(bot.sendMessage(YOU, "next")).isEqualTo(lastMessage + 1);
@@ -80,12 +80,12 @@ final class MemoryTest {
     @Test
     void keepsWhatTheBotHasNotTaken() throws Exception {
         int id;
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             id = new BotClient(chat).sendMessage(YOU, "Choose", "[[{\"text\":\"A\",\"callback_data\":\"a\"}]]");
             chat.sendAsUser(YOU, "/status");
             chat.press(YOU, id, "a");
         }
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             BotClient bot = new BotClient(chat);
             JsonNode updates = bot.updates(0, 0);
             assertThat(updates).hasSize(2);
@@ -100,21 +100,21 @@ final class MemoryTest {
 
     @Test
     void losesOnlyALineThatWasCutOffInItsMiddle() throws Exception {
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             new BotClient(chat).sendMessage(YOU, "whole");
             new BotClient(chat).sendMessage(YOU, "cut");
         }
         byte[] written = Files.readAllBytes(journal);
         Files.write(journal, Arrays.copyOf(written, written.length - 9));
         Files.writeString(data.resolve("documents/incoming-123"), "half an upload");
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             assertThat(chat.messages(YOU))
                     .extracting(message -> message.text().orElseThrow())
                     .containsExactly("whole");
             new BotClient(chat).sendMessage(YOU, "after");
             assertThat(data.resolve("documents/incoming-123")).doesNotExist();
         }
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             assertThat(chat.messages(YOU))
                     .extracting(message -> message.text().orElseThrow())
                     .containsExactly("whole", "after");
@@ -133,19 +133,19 @@ final class MemoryTest {
 
     @Test
     void keepsAFolderAndAPortToOneServer() throws Exception {
-        try (ChatServer chat = start()) {
+        try (TestChat chat = start()) {
             assertThatThrownBy(this::start).hasMessageContaining("is in use by another local chat");
-            assertThatThrownBy(() -> ChatServer.start(chat.port(), folder.resolve("other"), "local"))
+            assertThatThrownBy(() -> TestChat.start(chat.port(), folder.resolve("other"), "local"))
                     .hasMessageContaining("port " + chat.port() + " is in use");
         }
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThatThrownBy(() -> ChatServer.start(other.getLocalPort(), data, "local"))
+            assertThatThrownBy(() -> TestChat.start(other.getLocalPort(), data, "local"))
                     .hasMessageContaining("choose another with --port");
         }
         start().close();
     }
 
-    private ChatServer start() throws IOException {
-        return ChatServer.start(0, data, "local");
+    private TestChat start() throws IOException {
+        return TestChat.start(0, data, "local");
     }
 }

@@ -16,7 +16,7 @@ final class SharedBrowserTest {
 
     @Test
     void theNextTestGetsTheSameChromiumAndNothingThatWasLeftInIt(@TempDir Path folder) throws IOException {
-        try (ChatServer chat = ChatServer.start(0, folder.resolve("chat"), "local")) {
+        try (TestChat chat = TestChat.start(0, folder.resolve("chat"), "local")) {
             ChromeDriver used;
             try (Browser first = Browser.start(folder, true)) {
                 used = first.driver();

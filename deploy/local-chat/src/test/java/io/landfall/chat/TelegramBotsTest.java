@@ -3,7 +3,6 @@ package io.landfall.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.landfall.chat.botapi.SimulatedError;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,13 +38,13 @@ final class TelegramBotsTest {
     @TempDir
     private Path folder;
 
-    private ChatServer chat;
+    private TestChat chat;
     private OkHttpTelegramClient client;
     private TelegramUrl url;
 
     @BeforeEach
     void start() throws Exception {
-        chat = ChatServer.start(0, folder.resolve("chat"), "local");
+        chat = TestChat.start(0, folder.resolve("chat"), "local");
         url = TelegramUrl.builder()
                 .schema("http")
                 .host("127.0.0.1")
@@ -134,7 +133,7 @@ final class TelegramBotsTest {
 
     @Test
     void readsHowLongToWait() {
-        chat.simulate(SimulatedError.tooManyRequests("sendMessage", 7, 1));
+        chat.simulate(TestChat.tooManyRequests("sendMessage", 7, 1));
         TelegramApiRequestException refused = catchThrowableOfType(
                 TelegramApiRequestException.class,
                 () -> client.execute(new SendMessage(String.valueOf(YOU), "too fast")));

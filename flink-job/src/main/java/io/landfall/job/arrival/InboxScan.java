@@ -1,6 +1,7 @@
 package io.landfall.job.arrival;
 
 import io.landfall.contract.internal.cloud.Announcements;
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.message.Message;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.arrival.ArrivalNotice.WaitingFile;
@@ -140,20 +141,16 @@ public final class InboxScan {
                 || stood >= Math.min(next, patience.limit().toMillis());
     }
 
-    interface Reading<T> {
-        T read() throws IOException;
-    }
-
     /** Whether this scan has time left to read file contents. */
     boolean mayRead() {
         return readingNanos < READING_AT_MOST.toNanos();
     }
 
     /** Runs a read operation and counts its time. */
-    <T> T reading(Reading<T> reading) throws IOException {
+    <T> T reading(IoSupplier<T> reading) throws IOException {
         long begun = System.nanoTime();
         try {
-            return reading.read();
+            return reading.get();
         } finally {
             readingNanos += System.nanoTime() - begun;
             alive.run();

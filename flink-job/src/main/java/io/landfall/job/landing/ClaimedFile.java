@@ -40,17 +40,6 @@ public record ClaimedFile(
         lastingAnswers = Map.copyOf(lastingAnswers);
     }
 
-    /** Without answers. */
-    public ClaimedFile(
-            FileRef file,
-            long bytes,
-            Instant modified,
-            Instant arrivedAt,
-            Optional<String> checksum,
-            List<CompanionFile> companions) {
-        this(file, bytes, modified, arrivedAt, checksum, companions, Map.of());
-    }
-
     public static ClaimedFile of(FileRef file, SettledFile settled, LastingAnswers answers) {
         return new ClaimedFile(
                 file,

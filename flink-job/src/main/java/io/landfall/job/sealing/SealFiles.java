@@ -38,10 +38,6 @@ public final class SealFiles implements AutoCloseable {
     private final KeysInBackground keys;
     private final Consumer<FileResult> onResult;
 
-    public SealFiles(JobSettings settings, Hdfs hdfs, Clock clock) {
-        this(settings, hdfs, clock, result -> {});
-    }
-
     /** Also passes on the final result of each file, before it is judged. */
     public SealFiles(JobSettings settings, Hdfs hdfs, Clock clock, Consumer<FileResult> onResult) {
         this.onResult = onResult;

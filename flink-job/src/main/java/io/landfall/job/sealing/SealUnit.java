@@ -55,7 +55,7 @@ public final class SealUnit extends KeyedProcessFunction<String, SplitDone, Stag
                         StateNames.FINISHED_SPLITS, Types.INT, JsonTypeInformation.of(SplitDone.class)));
         Clock clock = Clock.systemUTC();
         hdfs = Hdfs.connect(settings.hdfs());
-        sealing = new SealFiles(settings, hdfs, clock);
+        sealing = new SealFiles(settings, hdfs, clock, result -> {});
         landing = new LandUnit(settings, hdfs, clock);
     }
 

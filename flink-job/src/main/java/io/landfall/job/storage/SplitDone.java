@@ -33,12 +33,6 @@ public record SplitDone(
         files = List.copyOf(files);
     }
 
-    /** Without keys. */
-    public SplitDone(
-            UnitRef unit, LocalDate date, int split, int splits, List<FileResult> files, Optional<Failure> failure) {
-        this(unit, date, split, splits, files, failure, Optional.empty());
-    }
-
     public SplitDone with(List<FileResult> otherFiles, Optional<SplitKeys> otherKeys) {
         return new SplitDone(unit, date, split, splits, otherFiles, failure, otherKeys);
     }

@@ -54,6 +54,7 @@ public final class StoreSplits {
 
     private static SplitDone done(RangeContext range, List<FileResult> files) {
         UnitSplit split = range.split();
-        return new SplitDone(split.unit(), split.date(), split.index(), split.count(), files, range.failure());
+        return new SplitDone(
+                split.unit(), split.date(), split.index(), split.count(), files, range.failure(), Optional.empty());
     }
 }

@@ -64,7 +64,8 @@ class StreamTypesTest {
 
     @Test
     void recordsOfTheStreamComeBackAsTheyWere() throws IOException {
-        ClaimedFile claimed = new ClaimedFile(FILE, 5, TIME, TIME, Optional.of("sha256:00"), SETTLED.companions());
+        ClaimedFile claimed =
+                new ClaimedFile(FILE, 5, TIME, TIME, Optional.of("sha256:00"), SETTLED.companions(), Map.of());
         Claim claim = new Claim(
                 UnitRef.of(FILE),
                 LocalDate.EPOCH,
@@ -89,10 +90,12 @@ class StreamTypesTest {
         assertRoundTrip(Claims.class, new Claims(List.of(claim), List.of(result)));
         assertRoundTrip(
                 SplitDone.class,
-                new SplitDone(UnitRef.of(FILE), LocalDate.EPOCH, 1, 3, List.of(file), Optional.empty()));
+                new SplitDone(
+                        UnitRef.of(FILE), LocalDate.EPOCH, 1, 3, List.of(file), Optional.empty(), Optional.empty()));
         assertRoundTrip(
                 SplitDone.class,
-                new SplitDone(UnitRef.of(FILE), LocalDate.EPOCH, 0, 1, List.of(), Optional.of(failure)));
+                new SplitDone(
+                        UnitRef.of(FILE), LocalDate.EPOCH, 0, 1, List.of(), Optional.of(failure), Optional.empty()));
         assertRoundTrip(
                 StageEvent.class, event(new FileSealed(FILE, RowCounts.NONE, "1", "l", List.of("c"), List.of())));
     }

@@ -345,7 +345,8 @@ class CommitsTest {
                                 Optional.empty(),
                                 Map.of(question.id(), choice),
                                 Map.of(),
-                                false));
+                                false,
+                                ""));
         sales.process().seal(sales.unit("North/b", 2, rows));
 
         assertThat(String.join(" ", sales.counting())).isEqualTo(counting);

@@ -113,7 +113,6 @@ public record SampleColumn(
                 List.of(new SampleError(name, "enum", "unknown")));
     }
 
-    /** The same column under another header. */
     public SampleColumn under(String text) {
         return new SampleColumn(name, text, type, rules, values, errors);
     }

@@ -29,7 +29,6 @@ public record RunList(DatasetContract contract, List<Run> all, RunChoice choice)
                 .toList();
     }
 
-    /** Whether another page follows. */
     public boolean hasMore() {
         return count(choice::takes) > choice.from() + PAGE;
     }

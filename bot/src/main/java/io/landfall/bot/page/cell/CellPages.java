@@ -6,6 +6,7 @@ import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.page.lookup.Lookups;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.RouteDataset;
 import io.landfall.bot.page.server.Visitors;
 import io.landfall.bot.page.server.WebCommands;
 import io.landfall.bot.page.server.WebFeature;
@@ -14,7 +15,6 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
-import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.layout.UnitRef;
@@ -83,12 +83,16 @@ public final class CellPages implements WebFeature {
 
     private void showSpellings(Context context) throws IOException, InterruptedException {
         String column = context.pathParam("column");
-        show(context, "cells/spellings", new SpellingsRequest(contract(context).dataset(), column), column);
+        show(
+                context,
+                "cells/spellings",
+                new SpellingsRequest(RouteDataset.contract(datasets, context).dataset(), column),
+                column);
     }
 
     private <A> void show(Context context, String page, WorkerRequest<A> request, String column)
             throws IOException, InterruptedException {
-        lookups.ask(context, contract(context), request)
+        lookups.ask(context, RouteDataset.contract(datasets, context), request)
                 .ifPresent(asked -> Pages.show(context, page, Map.of("asked", asked, "column", column)));
     }
 
@@ -143,13 +147,11 @@ public final class CellPages implements WebFeature {
     }
 
     private Request ofColumn(Context context, Verb verb) {
-        return verb.with(Argument.DATASET, contract(context).dataset())
+        return verb.with(
+                        Argument.DATASET,
+                        RouteDataset.contract(datasets, context).dataset())
                 .with(Argument.COLUMN, context.pathParam("column"))
                 .with(Argument.ALL_FILES, true);
-    }
-
-    private DatasetContract contract(Context context) {
-        return datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
     }
 
     private FileRef file(Context context) {
@@ -157,7 +159,7 @@ public final class CellPages implements WebFeature {
         if (!key.matches("[0-9a-f]{16}-g[1-9]\\d{0,8}")) {
             throw new NotFoundResponse();
         }
-        return new UnitRef(contract(context).dataset(), key).file();
+        return new UnitRef(RouteDataset.contract(datasets, context).dataset(), key).file();
     }
 
     private static long number(String text) {

@@ -1,9 +1,9 @@
 package io.landfall.bot.page.figure;
 
 import io.javalin.http.Context;
-import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.RouteDataset;
 import io.landfall.bot.page.server.Visitors;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.state.dataset.Datasets;
@@ -21,8 +21,7 @@ public record FigurePages(Datasets datasets, RowsDatabase rows, DatasetRemarks r
     }
 
     private void show(Context context) {
-        DatasetContract contract =
-                datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
+        DatasetContract contract = RouteDataset.contract(datasets, context);
         SeenFigures figures = SeenFigures.of(contract, datasets.othersSeenBy(Visitors.of(context), contract));
         Pages.show(
                 context,

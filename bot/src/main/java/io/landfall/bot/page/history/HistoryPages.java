@@ -5,6 +5,7 @@ import io.javalin.http.HttpStatus;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.RouteDataset;
 import io.landfall.bot.page.server.WebCommands;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.state.dataset.Datasets;
@@ -55,12 +56,10 @@ public final class HistoryPages implements WebFeature {
                 context -> commands.answerForm(
                         context,
                         Verb.UNDO
-                                .with(Argument.DATASET, contract(context).dataset())
+                                .with(
+                                        Argument.DATASET,
+                                        RouteDataset.contract(datasets, context).dataset())
                                 .with(Argument.CHANGE, number(context.pathParam("change")))));
-    }
-
-    private DatasetContract contract(Context context) {
-        return datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
     }
 
     private static long number(String text) {
@@ -71,7 +70,7 @@ public final class HistoryPages implements WebFeature {
     }
 
     private void show(Context context) {
-        DatasetContract contract = contract(context);
+        DatasetContract contract = RouteDataset.contract(datasets, context);
         String dataset = contract.dataset();
         long before = Optional.ofNullable(context.queryParam("before"))
                 .map(HistoryPages::number)

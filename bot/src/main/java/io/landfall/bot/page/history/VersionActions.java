@@ -6,6 +6,7 @@ import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.page.server.Download;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.RouteDataset;
 import io.landfall.bot.page.server.WebCommands;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.state.dataset.Datasets;
@@ -13,18 +14,16 @@ import io.landfall.bot.state.dataset.Histories;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Role;
 import io.landfall.contract.command.Verb;
-import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.hdfs.WebHdfsFiles;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.runtime.UrlText;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.RawCopy;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,13 +50,11 @@ public final class VersionActions implements WebFeature {
         routes.post("/datasets/{dataset}/versions/{id}/reinstate", this::reinstate);
     }
 
-    private DatasetContract contract(Context context) {
-        return datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
-    }
-
     private Version version(Context context) throws IOException {
         return histories
-                .readNewest(contract(context).dataset(), state -> state.version(context.pathParam("id")))
+                .readNewest(
+                        RouteDataset.contract(datasets, context).dataset(),
+                        state -> state.version(context.pathParam("id")))
                 .orElseThrow(NotFoundResponse::new);
     }
 
@@ -84,12 +81,13 @@ public final class VersionActions implements WebFeature {
                 || entry.raw().isEmpty()
                 || files.hdfs().bytes(entry.raw().get().path(), 0, 1).isEmpty()) {
             context.status(HttpStatus.GONE);
-            Pages.show(context, "history/gone", Map.of("contract", contract(context), "name", name));
+            Pages.show(
+                    context,
+                    "history/gone",
+                    Map.of("contract", RouteDataset.contract(datasets, context), "name", name));
             return;
         }
-        String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8)
-                .replace("+", "%20")
-                .replace("*", "%2A");
+        String encoded = UrlText.encode(name).replace("*", "%2A");
         // The content is external, so the browser gets no type by which it would show or run it.
         context.header("Cache-Control", "no-store").header("X-Content-Type-Options", "nosniff");
         new Download(context, "bin", "attachment; filename*=UTF-8''" + encoded)

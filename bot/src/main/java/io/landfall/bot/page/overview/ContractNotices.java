@@ -6,6 +6,7 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.page.lookup.Lookups;
 import io.landfall.bot.page.lookup.Lookups.Lookup;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.RouteDataset;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.dataset.Histories;
@@ -35,22 +36,18 @@ public final class ContractNotices implements WebFeature {
     }
 
     private void zone(Context context) throws IOException, InterruptedException {
-        DatasetContract contract = contract(context);
+        DatasetContract contract = RouteDataset.contract(datasets, context);
         lookups.ask(context, contract, ZoneRequest.of(contract).orElseThrow(NotFoundResponse::new))
                 .ifPresent(asked -> Pages.show(context, "dataset/zone", Map.of("asked", asked)));
     }
 
     private void series(Context context) throws IOException, InterruptedException {
-        DatasetContract contract = contract(context);
+        DatasetContract contract = RouteDataset.contract(datasets, context);
         Optional<SeriesRequest> request =
                 histories.readNewest(contract.dataset(), state -> SeriesRequest.of(contract, state));
         Optional<Lookup<SeriesRequest.Found>> lookup = request.isPresent()
                 ? lookups.ask(context, contract, request.get())
                 : Optional.of(new Lookup<>(contract, "", Optional.of(SeriesRequest.Found.NOTHING), ""));
         lookup.ifPresent(asked -> Pages.show(context, "dataset/series", Map.of("asked", asked)));
-    }
-
-    private DatasetContract contract(Context context) {
-        return datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
     }
 }

@@ -1,11 +1,11 @@
 package io.landfall.bot.page.overview;
 
 import io.javalin.http.Context;
-import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.notice.schedule.DeliveryGrid;
 import io.landfall.bot.page.campaign.RunChoice;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.RouteDataset;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.database.Transaction;
@@ -42,10 +42,7 @@ public final class OverviewPages implements WebFeature {
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get(
                 "/datasets/{dataset}/overview",
-                context -> show(
-                        context,
-                        datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new),
-                        false));
+                context -> show(context, RouteDataset.contract(datasets, context), false));
     }
 
     /** Answers with the page; {@code showsRuns} puts the runs in place of the totals. */

@@ -7,6 +7,7 @@ import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.notice.schedule.DeliveryGrid;
 import io.landfall.bot.notice.schedule.PeriodReports;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.RouteDataset;
 import io.landfall.bot.page.server.WebCommands;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.report.Reports;
@@ -85,7 +86,7 @@ public final class PeriodPages implements WebFeature {
 
     private void send(Context context, Verb verb, Argument<?> argument) throws IOException, InterruptedException {
         Request request = new Request(verb, Map.of(argument.key(), context.pathParam(argument.key())))
-                .with(Argument.DATASET, contract(context).dataset());
+                .with(Argument.DATASET, RouteDataset.contract(datasets, context).dataset());
         commands.check(context, request);
         if (request.problem().isPresent()) {
             throw new NotFoundResponse();
@@ -93,12 +94,8 @@ public final class PeriodPages implements WebFeature {
         commands.answer(context, request);
     }
 
-    private DatasetContract contract(Context context) {
-        return datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
-    }
-
     private void show(Context context) {
-        DatasetContract contract = contract(context);
+        DatasetContract contract = RouteDataset.contract(datasets, context);
         TotalRules rules = TotalRules.of(contract);
         PeriodView view = view(context, rules);
         KeptTotals.Known known = totals.of(contract, rules.total());

@@ -4,6 +4,7 @@ import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.RouteDataset;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.dataset.Histories;
@@ -71,8 +72,7 @@ public final class StatementPages implements WebFeature {
     }
 
     private void show(Context context) {
-        DatasetContract contract =
-                datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
+        DatasetContract contract = RouteDataset.contract(datasets, context);
         TotalRules rules = TotalRules.of(contract);
         Days days = Days.of(day(context, "from"), day(context, "to"));
         Optional<String> column = Optional.ofNullable(context.queryParam("total"))

@@ -1,7 +1,10 @@
 package io.landfall.bot.page.server;
 
 import io.javalin.http.Context;
+import io.javalin.http.NotFoundResponse;
 import io.landfall.bot.state.database.Database;
+import io.landfall.bot.state.dataset.Datasets;
+import io.landfall.contract.dataset.DatasetContract;
 import java.util.Optional;
 
 /** Finds the dataset that the path of a request is about. */
@@ -13,6 +16,11 @@ public record RouteDataset(Database database) {
     /** Whether a route names a dataset, a file or a report. */
     static boolean isNamedBy(String route) {
         return route.contains(DATASET) || route.startsWith(FILE) || route.startsWith(REPORT);
+    }
+
+    /** The contract of the dataset in the path; "not found" if there is none. */
+    public static DatasetContract contract(Datasets datasets, Context context) {
+        return datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
     }
 
     /** Empty if the path names none, or an unknown file or report. */

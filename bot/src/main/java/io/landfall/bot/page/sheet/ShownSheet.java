@@ -2,12 +2,11 @@ package io.landfall.bot.page.sheet;
 
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.edit.Attribute;
+import io.landfall.contract.internal.runtime.UrlText;
 import io.landfall.contract.internal.sheet.Pointing;
 import io.landfall.contract.internal.sheet.SheetView;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -171,7 +170,7 @@ public record ShownSheet(SheetSource source, SheetView view, long from) {
 
     /** For {@code decodeURIComponent}. */
     public static String encoded(String delimiter) {
-        return URLEncoder.encode(delimiter, StandardCharsets.UTF_8).replace("+", "%20");
+        return UrlText.encode(delimiter);
     }
 
     /** The last line that is shown. */

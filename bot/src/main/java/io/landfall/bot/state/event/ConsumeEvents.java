@@ -35,7 +35,6 @@ import org.slf4j.LoggerFactory;
  * A record that is not a valid event is logged and skipped; if the database fails, the same records are read again.
  */
 public final class ConsumeEvents implements AutoCloseable {
-    /** Consumer group of the bot. */
     public static final String GROUP = "landfall-bot";
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsumeEvents.class);

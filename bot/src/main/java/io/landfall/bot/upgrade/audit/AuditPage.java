@@ -1,8 +1,8 @@
 package io.landfall.bot.upgrade.audit;
 
-import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
 import io.landfall.bot.page.server.Pages;
+import io.landfall.bot.page.server.RouteDataset;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.contract.dataset.DatasetContract;
@@ -21,8 +21,7 @@ public final class AuditPage implements WebFeature {
     @Override
     public void addTo(JavalinDefaultRoutingApi routes) {
         routes.get("/datasets/{dataset}/audit", context -> {
-            DatasetContract contract =
-                    datasets.contract(context.pathParam("dataset")).orElseThrow(NotFoundResponse::new);
+            DatasetContract contract = RouteDataset.contract(datasets, context);
             Pages.show(context, "audited/page", Map.of("contract", contract, "list", audits.of(contract.dataset())));
         });
     }

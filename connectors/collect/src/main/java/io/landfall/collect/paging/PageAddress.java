@@ -1,11 +1,10 @@
 package io.landfall.collect.paging;
 
 import io.landfall.collect.handover.ObstacleException;
+import io.landfall.contract.internal.runtime.UrlText;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.source.ApiSource;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,8 +20,8 @@ final class PageAddress {
 
     static String withCursor(String first, String parameter, String cursor) {
         List<String> query = new ArrayList<>(parameters(first));
-        query.removeIf(each -> name(each).equals(parameter) || name(each).equals(encode(parameter)));
-        query.add(encode(parameter) + "=" + encode(cursor));
+        query.removeIf(each -> name(each).equals(parameter) || name(each).equals(UrlText.encode(parameter)));
+        query.add(UrlText.encode(parameter) + "=" + UrlText.encode(cursor));
         return first.split("\\?", 2)[0] + "?" + String.join("&", query);
     }
 
@@ -63,10 +62,6 @@ final class PageAddress {
     }
 
     private static String escape(String address) {
-        return UNSAFE.matcher(address).replaceAll(sign -> encode(sign.group()));
-    }
-
-    private static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        return UNSAFE.matcher(address).replaceAll(sign -> UrlText.encode(sign.group()));
     }
 }

@@ -8,12 +8,12 @@ import io.landfall.collect.http.ApiAnswer.Later;
 import io.landfall.collect.http.ApiAnswer.Refused;
 import io.landfall.collect.http.ApiClient;
 import io.landfall.collect.topic.SchemaId.Series;
+import io.landfall.contract.internal.runtime.UrlText;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.settings.Setting;
 import io.landfall.format.avro.UnreadableMessageException;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -128,6 +128,6 @@ final class RegistryApi {
     }
 
     private static String segment(JsonNode name) {
-        return URLEncoder.encode(name.asText(), StandardCharsets.UTF_8).replace("+", "%20");
+        return UrlText.encode(name.asText());
     }
 }

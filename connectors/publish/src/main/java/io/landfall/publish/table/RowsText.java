@@ -24,7 +24,6 @@ public final class RowsText {
 
     private RowsText() {}
 
-    /** Labels of the columns. */
     public static List<String> names(ResultSet rows) throws SQLException {
         List<String> names = new ArrayList<>();
         for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {

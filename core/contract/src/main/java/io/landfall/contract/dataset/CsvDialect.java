@@ -124,7 +124,6 @@ public record CsvDialect(
                 trailer);
     }
 
-    /** The same dialect with another notation of values. */
     public CsvDialect withValues(char decimal, char thousands, List<String> symbols, List<String> missing) {
         return new CsvDialect(
                 charset, delimiter, quote, escape, comment, header, decimal, thousands, symbols, missing, trailer);

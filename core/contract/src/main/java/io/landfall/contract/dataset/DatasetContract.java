@@ -189,7 +189,6 @@ public record DatasetContract(
                 report);
     }
 
-    /** The same contract under another name of its version. */
     public DatasetContract withVersion(String name) {
         return new DatasetContract(
                 dataset,

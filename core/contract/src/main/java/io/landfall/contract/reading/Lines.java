@@ -56,7 +56,6 @@ public record Lines(
         this(header, headerRows, body, skipped, leftOut, List.of(), "", Map.of());
     }
 
-    /** The same with other {@link #rows}. */
     public Lines withRows(List<Long> lines) {
         return new Lines(header, headerRows, body, skipped, leftOut, groups, continued, headings, lines);
     }

@@ -36,7 +36,6 @@ public record Syntax(
         this(kind, signs, cuts, place, names, 0);
     }
 
-    /** The same with another {@link #transposedFrom}. */
     public Syntax transposed(int from) {
         return new Syntax(kind, signs, cuts, place, names, from);
     }

@@ -1,11 +1,10 @@
 package io.landfall.contract.source;
 
+import io.landfall.contract.internal.runtime.UrlText;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.source.ApiSource.Piece;
 import io.landfall.contract.source.ApiSource.Value;
 import io.landfall.contract.source.ApiSource.Variable;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,13 +55,9 @@ record ApiPages(
                 piece.complete(),
                 address.fill(variable -> variable.startsWith(ApiSource.SECRET)
                         ? valueOf.apply(variable)
-                        : encode(valueOf.apply(variable))),
+                        : UrlText.encode(valueOf.apply(variable))),
                 filled,
                 paging);
-    }
-
-    private static String encode(String value) {
-        return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     private static String day(String variable, Piece piece) {

@@ -30,7 +30,6 @@ public record ApiRequest(
         this(name, day, complete, address, headers, Optional.empty());
     }
 
-    /** The same request to another address. */
     public ApiRequest to(String other) {
         return new ApiRequest(name, day, complete, other, headers, paging);
     }

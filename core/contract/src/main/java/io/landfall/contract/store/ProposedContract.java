@@ -198,7 +198,6 @@ public record ProposedContract(
         }
     }
 
-    /** The same proposal for one more file. */
     public ProposedContract withFile(String path) {
         List<String> more = new ArrayList<>(files);
         more.add(path);

@@ -12,9 +12,9 @@ import io.landfall.drafting.sample.SampleSize;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.drafting.value.ColumnDraft;
 import io.landfall.drafting.value.ColumnProfile;
+import io.landfall.format.record.ColumnValueFormatter;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
-import io.landfall.format.value.TimeTypes;
 import io.landfall.format.value.WrittenTime;
 import io.landfall.reading.row.HeaderKey;
 import java.io.IOException;
@@ -90,7 +90,7 @@ public final class WrittenOffsets {
     }
 
     private static DateOrder orderOf(Column column) {
-        String letters = TimeTypes.format(column.type()).replaceAll("[^dMy]", "");
+        String letters = ColumnValueFormatter.format(column.type()).replaceAll("[^dMy]", "");
         return letters.startsWith("M") ? DateOrder.MDY : letters.startsWith("y") ? DateOrder.YMD : DateOrder.DMY;
     }
 

@@ -61,7 +61,8 @@ public record SimilarContract(String dataset, List<Message> differences) {
         unexpected.removeAll(declared);
         List<String> before = List.copyOf(declared);
         List<String> after = List.copyOf(found);
-        List<Integer> continued = HeaderHistory.continued(fields(before), fields(after));
+        List<Integer> continued =
+                HeaderHistory.continued(HeaderHistory.Field.named(before), HeaderHistory.Field.named(after));
         for (String name : declared) {
             if (!found.contains(name)) {
                 Optional<String> instead = Optional.of(continued.indexOf(before.indexOf(name)))
@@ -77,12 +78,6 @@ public record SimilarContract(String dataset, List<Message> differences) {
         unexpected.forEach(
                 name -> differences.add(Message.of("draft.column-new").with("column", shown(name))));
         return differences;
-    }
-
-    private static List<HeaderHistory.Field> fields(List<String> headers) {
-        return headers.stream()
-                .map(header -> new HeaderHistory.Field(header, List.of()))
-                .toList();
     }
 
     private static String shown(String name) {

@@ -18,7 +18,7 @@ import io.landfall.contract.store.ContractStore;
 import io.landfall.drafting.column.WrittenOffsets;
 import io.landfall.drafting.trial.ContractTrial.SourceFile;
 import io.landfall.drafting.worker.WorkerRequest;
-import io.landfall.format.value.TimeTypes;
+import io.landfall.format.record.ColumnValueFormatter;
 import io.landfall.history.comparison.MovedMonths;
 import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
@@ -63,7 +63,7 @@ public record ZoneRequest(String dataset, String sha256) implements WorkerReques
         return contract.columns().stream()
                 .filter(column -> rules.time().equals(Optional.of(column.name()))
                         && rules.zone().getRules().isFixedOffset()
-                        && TimeTypes.format(column.type())
+                        && ColumnValueFormatter.format(column.type())
                                 .replaceAll("'[^']*'|epoch-\\w+", "")
                                 .matches(".*[XxZO].*"))
                 .findFirst();

@@ -85,16 +85,7 @@ public record FoundTable(
      * @param levels of groups above its rows
      * @param quoted the fields that JSON has as strings, beside others with numbers
      */
-    record Opened(FoundTable table, Grid rows, Excerpt end, int levels, List<String> quoted) {
-
-        Opened(FoundTable table, Grid rows, Excerpt end, int levels) {
-            this(table, rows, end, levels, List.of());
-        }
-
-        Opened(FoundTable table, Grid rows, Excerpt end) {
-            this(table, rows, end, 0);
-        }
-    }
+    record Opened(FoundTable table, Grid rows, Excerpt end, int levels, List<String> quoted) {}
 
     static Opened of(FileFormat format, Sheet sheet, SampleSize size, Decisions decisions) throws IOException {
         List<SheetHead> blocks = GuessedSheets.blocks(sheet, decisions);
@@ -117,7 +108,8 @@ public record FoundTable(
                 table.withTotals(body, lines),
                 FilledRows.of(rows, head.frame(), lines, decisions),
                 read,
-                lines.groups().size());
+                lines.groups().size(),
+                List.of());
     }
 
     /** The first rows of a text that begins with the {@linkplain #hasPlainHeader plain header} of another table; it needs no search. */
@@ -138,7 +130,9 @@ public record FoundTable(
                 read.isWhole()
                         ? TableFinder.rows(read.grid(), frame, List.of())
                         : read.grid(), // totals stand at the end
-                read));
+                read,
+                0,
+                List.of()));
     }
 
     /** Whether it is a text whose first line, and nothing else, is its header. */
@@ -191,7 +185,8 @@ public record FoundTable(
                 table.withTotals(body, lines),
                 FilledRows.of(TableFinder.withoutSkipped(body, lines), frame, lines, decisions),
                 read,
-                lines.groups().size());
+                lines.groups().size(),
+                List.of());
     }
 
     private static FoundTable framed(

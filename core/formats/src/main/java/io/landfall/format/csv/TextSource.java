@@ -25,7 +25,6 @@ public record TextSource(Bytes bytes, String charset, Syntax syntax, CsvDialect 
         InputStream open() throws IOException;
     }
 
-    /** The same text by another grammar. */
     public TextSource with(Syntax other) {
         return new TextSource(bytes, charset, other, declared);
     }

@@ -46,16 +46,8 @@ public final class JsonLinesReader implements BuiltRecords {
     private boolean ended;
     private @Nullable JsonParser rows;
 
-    /**
-     * Starts reading.
-     *
-     * @param in UTF-8 without a byte order mark; closed with this reader
-     */
-    public JsonLinesReader(InputStream in, DatasetContract contract) {
-        this(in, contract, '\n');
-    }
-
-    JsonLinesReader(InputStream in, DatasetContract contract, char lineEnd) {
+    /** The stream is UTF-8 without a byte order mark, and is closed with this reader. */
+    public JsonLinesReader(InputStream in, DatasetContract contract, char lineEnd) {
         this.lineEnd = (byte) lineEnd;
         this.in = in;
         this.keepsNumbers = contract.csv().decimalSeparator() == '.';

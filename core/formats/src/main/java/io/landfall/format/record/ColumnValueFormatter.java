@@ -40,16 +40,6 @@ public final class ColumnValueFormatter {
         this.zone = zoneId.isEmpty() ? ZoneOffset.UTC : ZoneId.of(zoneId);
     }
 
-    private static String format(ColumnType type) {
-        if (type instanceof ColumnType.Date day) {
-            return day.format();
-        }
-        if (type instanceof ColumnType.Time clock) {
-            return clock.format();
-        }
-        return type instanceof ColumnType.Timestamp timestamp ? timestamp.format() : "";
-    }
-
     private static Optional<TimeFormat> formatter(ColumnType type) {
         if (type instanceof ColumnType.Time clock) {
             return Optional.of(TimeFormat.of(clock.onFirstDay()));
@@ -144,5 +134,16 @@ public final class ColumnValueFormatter {
             return 60_000_000_000L;
         }
         return letters.chars().anyMatch(each -> "HhKk".indexOf(each) >= 0) ? 3_600_000_000_000L : DAY;
+    }
+
+    /** The declared format; empty for other types. */
+    public static String format(ColumnType type) {
+        if (type instanceof ColumnType.Date date) {
+            return date.format();
+        }
+        if (type instanceof ColumnType.Time time) {
+            return time.format();
+        }
+        return type instanceof ColumnType.Timestamp timestamp ? timestamp.format() : "";
     }
 }

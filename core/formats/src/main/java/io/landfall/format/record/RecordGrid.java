@@ -1,5 +1,6 @@
 package io.landfall.format.record;
 
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.message.Message;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,12 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The records of a reader as cells. Unreadable records have no cells, and are passed over. */
-public record RecordGrid(Opener opener) implements Grid {
-    /** Opens the reader anew. */
-    public interface Opener {
-        RecordReader open() throws IOException;
-    }
-
+public record RecordGrid(IoSupplier<RecordReader> opener) implements Grid {
     @Override
     public void read(Taker taker) throws IOException {
         readAndCountUnreadable(taker);
@@ -21,7 +17,7 @@ public record RecordGrid(Opener opener) implements Grid {
 
     /** Returns how many records were passed over; 0 if the taker stopped before the end. */
     public long readAndCountUnreadable(Taker taker) throws IOException {
-        try (RecordReader reader = opener.open()) {
+        try (RecordReader reader = opener.get()) {
             Cells sink = new Cells(reader.fields().size());
             for (boolean more = true; more; sink.rows.clear()) {
                 more = reader.read(sink);

@@ -15,7 +15,6 @@ public record Row(long line, List<String> cells, boolean misquoted, boolean ende
         this(line, cells, false, true);
     }
 
-    /** The number of cells. */
     public int size() {
         return cells.size();
     }

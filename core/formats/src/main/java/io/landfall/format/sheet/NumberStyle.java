@@ -23,14 +23,9 @@ public record NumberStyle(CellType type, String mask, String sign) {
     private static final Pattern SIGN =
             Pattern.compile("\\[\\$([^]-]{1,8})|\" ?([^\" ]{1,8}) ?\"|(?<![\\[_])(\\p{Sc})");
 
-    /** Without a sign. */
-    public NumberStyle(CellType type, String mask) {
-        this(type, mask, "");
-    }
-
     /** A style that is no code. */
     public static NumberStyle of(CellType type) {
-        return new NumberStyle(type, "");
+        return new NumberStyle(type, "", "");
     }
 
     /** The built-in number formats (ECMA-376 part 1, 18.8.30). */
@@ -69,7 +64,7 @@ public record NumberStyle(CellType type, String mask, String sign) {
         String mask =
                 code.substring(0, Math.min(i, code.length())).replace("\\", "").replace("\"", "");
         if (MASK.matcher(mask).matches() && mask.startsWith("00")) {
-            return new NumberStyle(CellType.CODE, mask);
+            return new NumberStyle(CellType.CODE, mask, "");
         }
         CellType type = byLetters(letters.toString().replace("general", "").replace("am/pm", "h"));
         return new NumberStyle(

@@ -10,17 +10,6 @@ public final class TimeTypes {
 
     private TimeTypes() {}
 
-    /** The declared format; empty for other types. */
-    public static String format(ColumnType type) {
-        if (type instanceof ColumnType.Date date) {
-            return date.format();
-        }
-        if (type instanceof ColumnType.Time time) {
-            return time.format();
-        }
-        return type instanceof ColumnType.Timestamp timestamp ? timestamp.format() : "";
-    }
-
     /** The patterns of which a format allows any. */
     public static List<String> alternatives(String format) {
         return List.of(OR.split(format, -1));
@@ -35,7 +24,6 @@ public final class TimeTypes {
                 : new ColumnType.Time(format);
     }
 
-    /** The default format. */
     public static String iso(ColumnType type) {
         return type instanceof ColumnType.Date
                 ? "yyyy-MM-dd"

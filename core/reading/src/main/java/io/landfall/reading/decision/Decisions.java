@@ -3,6 +3,7 @@ package io.landfall.reading.decision;
 import io.landfall.contract.answer.Choices;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.policy.DoubtKind;
 import io.landfall.contract.internal.policy.DoubtPolicy;
@@ -323,16 +324,11 @@ public final class Decisions {
         return Check.combined(checks);
     }
 
-    /** A search on one sheet. */
-    public interface Search {
-        List<Table> run() throws IOException;
-    }
-
     /** Runs a search, and names the sheet in its notes, its question and its refusal, unless the name is empty. */
-    public List<Table> onSheet(String name, Search search) throws IOException {
+    public List<Table> onSheet(String name, IoSupplier<List<Table>> search) throws IOException {
         sheet = name;
         try {
-            return search.run();
+            return search.get();
         } catch (UnreadableFileException e) {
             Message text = about(List.of(name), e.coded());
             throw name.isEmpty()

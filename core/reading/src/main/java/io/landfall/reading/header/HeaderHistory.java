@@ -10,6 +10,7 @@ import io.landfall.reading.row.HeaderKey;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +64,11 @@ public final class HeaderHistory {
         /** With the kind of most of its values. */
         public Field(String header, List<String> values) {
             this(header, CellKind.valueOf(ColumnValues.kindOf(values).name()), values);
+        }
+
+        /** Fields of which only the headers are known. */
+        public static List<Field> named(Collection<String> headers) {
+            return headers.stream().map(header -> new Field(header, List.of())).toList();
         }
 
         /** The same, as one that is added up or not. */

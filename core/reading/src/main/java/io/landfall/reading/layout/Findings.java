@@ -88,7 +88,6 @@ public record Findings(
         this(sums, doubt, Map.of(), Map.of(), Optional.empty(), Optional.empty(), Map.of());
     }
 
-    /** The same with another {@link #audited}. */
     public Findings with(AuditedRows rows) {
         return new Findings(sums, doubt, replaced, zeros, unstored, Optional.of(rows), rounded);
     }

@@ -22,7 +22,6 @@ public record ColumnSum(BigDecimal withPoint, BigDecimal withComma, long count, 
 
     private static final int MAX_PLACES = 4;
 
-    /** With one more cell. */
     public ColumnSum plus(String text) {
         Optional<WrittenNumber> number = WrittenNumber.amongFigures(text);
         if (number.isEmpty()) {

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.ColumnType;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Spelling.DateOrder;
+import io.landfall.format.record.ColumnValueFormatter;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.value.TimeTypes;
 import io.landfall.format.value.WrittenDate;
@@ -44,7 +45,7 @@ public final class DayOrder {
 
     /** The declared formats of a type that have day and month as numbers in front. */
     static Stream<String> numbered(ColumnType type) {
-        return TimeTypes.alternatives(TimeTypes.format(type)).stream()
+        return TimeTypes.alternatives(ColumnValueFormatter.format(type)).stream()
                 .filter(one -> !one.startsWith("yyyy") && !one.contains("MMM"));
     }
 

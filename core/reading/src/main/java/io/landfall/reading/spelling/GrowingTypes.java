@@ -11,6 +11,7 @@ import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.format.record.CellType;
+import io.landfall.format.record.ColumnValueFormatter;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.value.SideColumns;
 import io.landfall.format.value.SpelledValue;
@@ -85,7 +86,7 @@ final class GrowingTypes {
 
     void ofTimes(ColumnEvidence evidence, Optional<DateOrder> order) {
         Column column = evidence.column;
-        String format = TimeTypes.format(column.type());
+        String format = ColumnValueFormatter.format(column.type());
         if (column.type() instanceof ColumnType.Date date
                 && evidence.hasClock()
                 && OpenTypes.mayChange(contract, column)) {

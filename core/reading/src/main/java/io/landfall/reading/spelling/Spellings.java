@@ -12,6 +12,7 @@ import io.landfall.contract.reading.Spelling;
 import io.landfall.contract.reading.Spelling.DateOrder;
 import io.landfall.contract.reading.Spelling.Trait;
 import io.landfall.format.record.CellType;
+import io.landfall.format.record.ColumnValueFormatter;
 import io.landfall.format.record.Row;
 import io.landfall.format.source.UnreadableFileException;
 import io.landfall.format.value.NumberAffix;
@@ -252,7 +253,7 @@ public final class Spellings {
             return minutes;
         }
         Column column = evidence.column;
-        String format = TimeTypes.format(column.type());
+        String format = ColumnValueFormatter.format(column.type());
         if (evidence.isAsDeclared() && decisions.keepsDeclared()) {
             return Optional.empty();
         }
@@ -326,7 +327,7 @@ public final class Spellings {
         Column column = evidence.column;
         Spelling texts = ofTexts.orElse(Spelling.of(List.of(), List.of()));
         String iso = TimeTypes.iso(column.type());
-        String format = texts.format().isEmpty() ? TimeTypes.format(column.type()) : texts.format();
+        String format = texts.format().isEmpty() ? ColumnValueFormatter.format(column.type()) : texts.format();
         if (column.pattern().isPresent()
                 || !column.allowed().isEmpty()
                 || format.startsWith("epoch")
@@ -359,7 +360,7 @@ public final class Spellings {
             return spelling;
         }
         Spelling found = spelling.get();
-        String format = found.format().isEmpty() ? TimeTypes.format(column.type()) : found.format();
+        String format = found.format().isEmpty() ? ColumnValueFormatter.format(column.type()) : found.format();
         String swapped = TimeTypes.iso(column.type()).replace("MM-dd", "dd-MM");
         return Optional.of(new Spelling(
                 "",

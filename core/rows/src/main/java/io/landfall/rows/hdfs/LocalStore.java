@@ -1,6 +1,7 @@
 package io.landfall.rows.hdfs;
 
 import io.landfall.contract.internal.disk.FolderTree;
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.internal.disk.Windows;
 import java.io.BufferedInputStream;
 import java.io.File;
@@ -50,7 +51,7 @@ record LocalStore(Path root) implements Store {
         }
     }
 
-    private <T> T existing(String path, Windows.Call<T> call) throws IOException {
+    private <T> T existing(String path, IoSupplier<T> call) throws IOException {
         try {
             return Windows.patiently(call);
         } catch (NoSuchFileException e) {

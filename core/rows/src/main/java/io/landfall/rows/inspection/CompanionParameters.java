@@ -1,6 +1,7 @@
 package io.landfall.rows.inspection;
 
 import io.landfall.contract.dataset.Companion;
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.message.Message;
 import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
@@ -14,15 +15,10 @@ import java.util.TreeMap;
 public final class CompanionParameters {
     private final Map<String, Present> present = new HashMap<>();
 
-    /** Opens a companion. */
-    public interface Content {
-        InputStream open() throws IOException;
-    }
-
-    private record Present(String fileName, Content content) {}
+    private record Present(String fileName, IoSupplier<InputStream> content) {}
 
     /** Adds a companion, in the place of an earlier one of that name in the contract. */
-    public void add(String companion, String fileName, Content content) {
+    public void add(String companion, String fileName, IoSupplier<InputStream> content) {
         present.put(companion, new Present(fileName, content));
     }
 
@@ -40,7 +36,7 @@ public final class CompanionParameters {
                         "missing-companion", Message.of("companion.missing").with("suffix", companion.suffix()));
             }
             if (file != null && !companion.parameters().isEmpty()) {
-                try (InputStream in = file.content().open()) {
+                try (InputStream in = file.content().get()) {
                     byte[] content = in.readNBytes(ParameterFile.MAX_BYTES + 1);
                     parameters.putAll(ParameterFile.read(companion, file.fileName(), content, charsetOfFile));
                 }

@@ -3,7 +3,7 @@ package io.landfall.rows.inspection;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.format.csv.RecordRange;
-import io.landfall.format.value.TimeTypes;
+import io.landfall.format.record.ColumnValueFormatter;
 import io.landfall.reading.landed.LandedFile;
 import io.landfall.reading.spelling.PathOrder;
 import io.landfall.rows.batch.TypedBatch;
@@ -45,7 +45,7 @@ public final class LayoutProof {
                                 && column.minimumFrom().isEmpty()
                                 && column.maximumFrom().isEmpty()
                                 && !SHORT_YEAR
-                                        .matcher(TimeTypes.format(column.type()))
+                                        .matcher(ColumnValueFormatter.format(column.type()))
                                         .find());
     }
 

@@ -4,6 +4,7 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.CsvDialect;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.reading.LeftOut;
 import io.landfall.contract.reading.Question;
@@ -72,10 +73,6 @@ final class SampledText {
     /** A block, and the record that has not ended in it. */
     private record Block(ByteBuffer bytes, long offset, long recordStart, long recordLine) {}
 
-    private interface Step<T> {
-        Optional<T> run() throws IOException;
-    }
-
     /** A length of 0 means that it is not known. */
     SampledText(DatasetContract contract, long rangeBytes, long knownLength, Map<String, String> answers) {
         this.contract = contract;
@@ -118,9 +115,9 @@ final class SampledText {
     }
 
     /** Bad input gives no result. Only memory is read, so any other failure is a defect, for which the file is refused. */
-    private <T> Optional<T> unlessUnreadable(Step<T> step) throws UnreadableFileException {
+    private <T> Optional<T> unlessUnreadable(IoSupplier<Optional<T>> step) throws UnreadableFileException {
         try {
-            return step.run();
+            return step.get();
         } catch (UnreadableFileException e) {
             return Optional.empty();
         } catch (IOException | RuntimeException e) {

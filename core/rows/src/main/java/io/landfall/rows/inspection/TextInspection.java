@@ -93,7 +93,6 @@ final class TextInspection {
         }
     }
 
-    /** Everything together. */
     Inspection finish() throws UnreadableFileException {
         List<String> names = header.orElse(List.of());
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Reads the delimited records of one range block by block, and gives a batch of whole records a block. */
 final class DelimitedReader implements BatchReader {
     /** Below the size from which the garbage collector treats an array as a case of its own. */
-    private static final int BLOCK = 400 << 10;
+    static final int BLOCK = 400 << 10;
 
     private static final int LEAST_ROWS = 64;
 
@@ -34,14 +34,6 @@ final class DelimitedReader implements BatchReader {
      *
      * @param in the entry's text from the range's first byte on; closed with this reader
      * @param pool that batches come from
-     */
-    DelimitedReader(RangeContext context, InputStream in, BatchPool pool) {
-        this(context, in, pool, BLOCK);
-    }
-
-    /**
-     * Reads a range.
-     *
      * @param blockBytes read at once, more only where a record is longer
      */
     DelimitedReader(RangeContext context, InputStream in, BatchPool pool, int blockBytes) {

@@ -1,5 +1,6 @@
 package io.landfall.rows.parsing;
 
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.reading.Table;
 import io.landfall.format.Formats;
 import io.landfall.format.container.Container;
@@ -38,17 +39,12 @@ final class JoinedTexts implements BatchReader {
                 .isPresent();
     }
 
-    /** Opens a reader. */
-    interface Rows {
-        BatchReader open() throws IOException;
-    }
-
-    static BatchReader of(RangeContext context, Container container, Rows rows) throws IOException {
+    static BatchReader of(RangeContext context, Container container, IoSupplier<BatchReader> rows) throws IOException {
         if (!isNeededBy(context)) {
-            return rows.open();
+            return rows.get();
         }
         Map<Integer, Map<Long, String>> texts = collect(context, container);
-        return new JoinedTexts(rows.open(), Charset.forName(context.dialect().charset()), texts);
+        return new JoinedTexts(rows.get(), Charset.forName(context.dialect().charset()), texts);
     }
 
     private static Map<Integer, Map<Long, String>> collect(RangeContext context, Container container)

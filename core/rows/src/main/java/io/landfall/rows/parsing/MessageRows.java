@@ -29,7 +29,7 @@ public final class MessageRows {
     public static void read(
             DatasetContract contract, byte[] lines, int length, Instant arrivedAt, Consumer<SliceBatch> consumer)
             throws IOException {
-        JsonLinesReader messages = new JsonLinesReader(new ByteArrayInputStream(lines, 0, length), contract);
+        JsonLinesReader messages = new JsonLinesReader(new ByteArrayInputStream(lines, 0, length), contract, '\n');
         FileRef file = new FileRef(contract.dataset(), FileRef.idOf(contract.dataset(), FileRef.TOPIC), 1, "");
         RecordRange all = new RecordRange(0, 0, 0, 0, 1, 1, 0);
         LandedFile landed = new LandedFile(

@@ -79,19 +79,6 @@ public record RangeContext(
             List.of(),
             Optional.empty());
 
-    /** Of a split that is not stored yet. */
-    public RangeContext(
-            UnitSplit split,
-            LandedFile file,
-            RecordRange range,
-            DatasetContract contract,
-            int[] columnOfField,
-            boolean lastOfSplit,
-            boolean empty,
-            Optional<Failure> failure) {
-        this(split, file, range, contract, columnOfField, lastOfSplit, empty, failure, Optional.empty());
-    }
-
     /** In place of the ranges of a split that are not read. */
     public static RangeContext nothing(UnitSplit split, Optional<Failure> why) {
         return unread(split, why, Optional.empty());
@@ -115,12 +102,13 @@ public record RangeContext(
                 : contract.format() == FileFormat.CSV
                         ? Header.columnOfField(file.header(), contract)
                         : IntStream.range(0, file.header().size()).toArray();
-        return new RangeContext(split, file, range, contract, columnOfField, lastOfSplit, false, Optional.empty());
+        return new RangeContext(
+                split, file, range, contract, columnOfField, lastOfSplit, false, Optional.empty(), Optional.empty());
     }
 
-    /** The same for another range of its table. */
     RangeContext at(RecordRange other) {
-        return new RangeContext(split, file, other, contract, columnOfField, false, false, Optional.empty());
+        return new RangeContext(
+                split, file, other, contract, columnOfField, false, false, Optional.empty(), Optional.empty());
     }
 
     public boolean isLastOfFile() {

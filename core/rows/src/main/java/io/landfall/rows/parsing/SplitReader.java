@@ -85,7 +85,8 @@ public final class SplitReader implements BatchReader {
                             each,
                             stream(copy.path())
                                     .from(copy.offset() + each.range().start()),
-                            pool));
+                            pool,
+                            DelimitedReader.BLOCK));
         }
         Container content = container(context.file(), copy);
         BatchReader rows = open(context, content, pool);
@@ -134,7 +135,7 @@ public final class SplitReader implements BatchReader {
                         .open()
                 : TextCharset.utf8(container.open(entry), context.file().charset());
         text.skipNBytes(context.range().start());
-        return new DelimitedReader(context, text, pool);
+        return new DelimitedReader(context, text, pool, DelimitedReader.BLOCK);
     }
 
     private HdfsStream stream(String path) throws IOException {

@@ -74,6 +74,7 @@ final class Unpivoted implements BatchReader {
                 columnOfField,
                 context.lastOfSplit(),
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -1,5 +1,6 @@
 package io.landfall.rows.stored;
 
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.rows.hdfs.ChecksumException;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.hdfs.HdfsStream;
@@ -24,29 +25,24 @@ public final class PartInput implements InputFile {
         this.path = path;
     }
 
-    /** A step of reading a part, whose failure may be damage. */
-    public interface Reading<T> {
-        T run() throws IOException;
-    }
-
     /**
      * Runs a step of Parquet's reader.
      *
      * @throws DamagedPartException if the fault is in this part
      * @throws UncheckedIOException if HDFS has failed
      */
-    public <T> T decode(Reading<T> step) {
+    public <T> T decode(IoSupplier<T> step) {
         try {
-            return step.run();
+            return step.get();
         } catch (IOException | RuntimeException e) {
             throw outage == null ? new DamagedPartException(path, e) : new UncheckedIOException(outage);
         }
     }
 
     /** Runs a call to HDFS. */
-    public <T> T fetch(Reading<T> call) throws IOException {
+    public <T> T fetch(IoSupplier<T> call) throws IOException {
         try {
-            return call.run();
+            return call.get();
         } catch (FileNotFoundException | ChecksumException e) {
             // A missing block is no damage: its DataNodes may return.
             throw e;

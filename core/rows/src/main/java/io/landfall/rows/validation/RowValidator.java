@@ -65,21 +65,13 @@ public final class RowValidator {
      * @param dialect CSV dialect with the file's actual charset
      */
     public RowValidator(List<Column> columns, CsvDialect dialect) {
-        this(columns, dialect, List.of());
-    }
-
-    /**
-     * Compiles the rules of columns and keys.
-     *
-     * @param keys names of columns whose values no two rows of a file share
-     */
-    RowValidator(List<Column> columns, CsvDialect dialect, List<List<String>> keys) {
-        this(columns, dialect, keys, true);
+        this(columns, dialect, List.of(), true);
     }
 
     /**
      * Compiles the rules of columns.
      *
+     * @param keys names of columns whose values no two rows of a file share
      * @param fast whether to use the fast parsers for common notations; the results are the same
      */
     RowValidator(List<Column> columns, CsvDialect dialect, List<List<String>> keys, boolean fast) {
@@ -88,7 +80,7 @@ public final class RowValidator {
                 columns.stream()
                         .map(column -> new WrittenColumn(column, dialect, Optional.empty(), false))
                         .toList(),
-                new UniqueKeys(columns, keys),
+                new UniqueKeys(columns, keys, new SeenKeys(keys)),
                 List.of(),
                 fast);
     }

@@ -42,10 +42,6 @@ final class UniqueKeys {
     /** Columns that form a key, by their places. */
     private record Key(List<Integer> columns, String names) {}
 
-    UniqueKeys(List<Column> columns, List<List<String>> keys) {
-        this(columns, keys, new SeenKeys(keys));
-    }
-
     /** Begins with the keys of earlier splits. */
     UniqueKeys(List<Column> columns, List<List<String>> keys, SeenKeys earlier) {
         this.declared = keys;

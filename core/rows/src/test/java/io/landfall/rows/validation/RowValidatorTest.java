@@ -178,6 +178,6 @@ class RowValidatorTest {
 
     private static RowValidator validatorOf(DatasetContract contract) {
         return new RowValidator(
-                contract.columns(), contract.csv(), contract.fileRules().keys());
+                contract.columns(), contract.csv(), contract.fileRules().keys(), true);
     }
 }

@@ -156,7 +156,7 @@ final class Aggregation {
 
     /** The rows of different files have no order, so each has an end of its own. */
     private Value atEnd(List<Cell> cells) {
-        Measure end = new Measure("", Measure.Summary.valueOf(input.kind().name()), Optional.empty(), List.of());
+        Measure end = new Measure("", Measure.Summary.valueOf(input.kind().name()), Optional.empty(), List.of(), false);
         List<Cell> ends = atCountedTimes(
                 cells,
                 cell -> rules.total(

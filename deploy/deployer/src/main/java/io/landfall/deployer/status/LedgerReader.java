@@ -30,12 +30,7 @@ public final class LedgerReader {
         this.ledger = new Ledger(new WebHdfsFiles(hdfs));
     }
 
-    /** The newest generation of every file, by dataset and name. */
-    public List<FileStatus> files() throws IOException, InterruptedException {
-        return files(datasets());
-    }
-
-    /** The same, from what was read before. */
+    /** The newest generation of every file, by dataset and name, from what was read before. */
     List<FileStatus> files(List<DatasetFiles> datasets) throws IOException, InterruptedException {
         Map<String, FileStatus> newest = new HashMap<>();
         for (DatasetFiles dataset : datasets) {

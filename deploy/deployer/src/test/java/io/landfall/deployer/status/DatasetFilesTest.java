@@ -91,7 +91,7 @@ class DatasetFilesTest {
                 List.of(new Statement.Excerpt("", 7, List.of()), new Statement.Excerpt("", 19, List.of())));
         Map<String, Object> stored = Map.of(
                 AuditLayout.finding(entry.file()),
-                LateAudit.of(new Statement(List.of("Amount\u001b"), List.of(lost)))
+                LateAudit.of(new Statement(List.of("Amount\u001b"), List.of(lost)), List.of())
                         .orElseThrow(),
                 AuditLayout.PROGRESS,
                 new AuditProgress(1200, List.of(), "", 0));

@@ -46,7 +46,7 @@ class LedgerReaderTest {
         files.put("queue/days/many/u2222222222222222.claim", EntriesOfMany.claim(landed, "d.csv"));
         files.put("queue/days/many/u2222222222222222.json", "{\"manifest\":\"raw/any/manifest.json\"}");
 
-        List<FileStatus> statuses = reader.files();
+        List<FileStatus> statuses = reader.files(reader.datasets());
 
         assertThat(statuses).extracting(FileStatus::name).containsExactly("a.csv", "b.csv", "c.csv", "d.csv");
         assertThat(statuses).extracting(FileStatus::stage).containsExactly("sealed", "failed", "arrived", "landed");
@@ -64,7 +64,7 @@ class LedgerReaderTest {
         files.put(
                 "ledger/days/" + again.key() + ".jsonl", lines(first).replace("\"generation\":1", "\"generation\":2"));
 
-        assertThat(reader.files())
+        assertThat(reader.files(reader.datasets()))
                 .singleElement()
                 .satisfies(status -> assertThat(status.generation()).isEqualTo(2))
                 .satisfies(status -> assertThat(status.stage()).isEqualTo("failed"));

@@ -56,7 +56,6 @@ public final class BotApi {
         return path.startsWith("/bot") || path.startsWith("/file/bot");
     }
 
-    /** Answers a request. */
     public void handle(HttpExchange exchange) throws IOException, InterruptedException {
         try {
             String path = exchange.getRequestURI().getPath();

@@ -21,21 +21,6 @@ public record SimulatedError(Optional<String> method, int errorCode, int retryAf
         }
     }
 
-    /** The next calls of a method are answered with 429. */
-    public static SimulatedError tooManyRequests(String method, int retryAfter, int times) {
-        return new SimulatedError(Optional.of(method), 429, retryAfter, times);
-    }
-
-    /** The next calls of a method fail with a status such as 500. */
-    public static SimulatedError failing(String method, int errorCode, int times) {
-        return new SimulatedError(Optional.of(method), errorCode, 0, times);
-    }
-
-    /** The next calls of a method are carried out, but the connection is cut before the answer. */
-    public static SimulatedError lostAnswers(String method, int times) {
-        return new SimulatedError(Optional.of(method), 0, 0, times);
-    }
-
     boolean hits(String called) {
         return method.map(called::equalsIgnoreCase).orElse(!called.equals("getupdates"));
     }

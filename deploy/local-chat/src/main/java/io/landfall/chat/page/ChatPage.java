@@ -48,7 +48,6 @@ public final class ChatPage {
         this.inbox = inbox;
     }
 
-    /** Answers a request. */
     public void handle(HttpExchange exchange) throws IOException, InterruptedException {
         String path = exchange.getRequestURI().getPath();
         try {

@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -219,25 +218,6 @@ public final class Room implements Closeable {
     /** Up to a page of messages before one, oldest first. */
     public List<Message> messagesBefore(long chatId, int messageId) {
         return locked(() -> state.before(chatId, messageId, PAGE_LENGTH));
-    }
-
-    /** Waits until some message of a chat, now or as it will be, is as wanted; empty when the time is over. */
-    public Optional<Message> await(long chatId, Predicate<Message> wanted, Duration longest)
-            throws InterruptedException {
-        long left = longest.toNanos();
-        lock.lockInterruptibly();
-        try {
-            while (true) {
-                Optional<Message> found =
-                        state.chat(chatId).values().stream().filter(wanted).findFirst();
-                if (found.isPresent() || left <= 0) {
-                    return found;
-                }
-                left = changed.awaitNanos(left);
-            }
-        } finally {
-            lock.unlock();
-        }
     }
 
     /**

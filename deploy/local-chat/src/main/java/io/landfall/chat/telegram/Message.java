@@ -34,7 +34,6 @@ public record Message(
         photo = present(photo);
     }
 
-    /** The same message with another text and other buttons. */
     public Message edited(long when, String newText, List<Entity> newEntities, Optional<InlineKeyboard> buttons) {
         return new Message(
                 messageId,
@@ -52,7 +51,6 @@ public record Message(
                 replyToMessage);
     }
 
-    /** The same message with another caption and other buttons. */
     public Message captioned(
             long when, Optional<String> newCaption, List<Entity> newEntities, Optional<InlineKeyboard> buttons) {
         return new Message(

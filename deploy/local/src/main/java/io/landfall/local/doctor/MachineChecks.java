@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Checks the machine and its programs. */
 final class MachineChecks {
     /** The kernel reports a little less than the nominal 4 and 8 GB. */
     private static final long MIN_MEMORY = 3_700L << 20;

@@ -2,6 +2,7 @@ package io.landfall.local.mount;
 
 import io.landfall.contract.internal.cloud.CloudFolder;
 import io.landfall.contract.internal.disk.FolderTree;
+import io.landfall.contract.internal.runtime.UrlText;
 import io.landfall.contract.settings.OutboundProxy;
 import io.landfall.contract.settings.Setting;
 import io.landfall.contract.settings.Settings;
@@ -10,8 +11,6 @@ import io.landfall.local.process.Probe;
 import io.landfall.local.process.ProcessSpec;
 import io.landfall.local.process.Program;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -181,17 +180,14 @@ public final class CloudMount {
     private Map<String, String> proxyVariables() {
         return OutboundProxy.of(settings)
                 .map(proxy -> {
-                    String login =
-                            proxy.user().isEmpty() ? "" : encoded(proxy.user()) + ":" + encoded(proxy.password()) + "@";
+                    String login = proxy.user().isEmpty()
+                            ? ""
+                            : UrlText.encode(proxy.user()) + ":" + UrlText.encode(proxy.password()) + "@";
                     String address = proxy.toString().replace("://", "://" + login);
                     return Map.of(
                             "HTTP_PROXY", address, "HTTPS_PROXY", address, "NO_PROXY", settings.text(Setting.NO_PROXY));
                 })
                 .orElse(Map.of());
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /**

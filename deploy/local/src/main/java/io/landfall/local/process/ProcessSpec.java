@@ -209,7 +209,6 @@ public record ProcessSpec(
             return this;
         }
 
-        /** The finished declaration. */
         public ProcessSpec build() {
             return new ProcessSpec(
                     name,

@@ -1,5 +1,6 @@
 package io.landfall.local.supervision;
 
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.local.mount.UploadGuard;
 import io.landfall.local.process.ProcessTable;
 import io.landfall.local.process.RunningProcess;
@@ -15,15 +16,10 @@ final class GuardUploads {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final ProcessTable table;
-    private final Guards guards;
+    private final IoSupplier<UploadGuard> guards;
     private final Consumer<String> log;
 
-    /** Makes a guard by the current settings. */
-    interface Guards {
-        UploadGuard create() throws IOException;
-    }
-
-    GuardUploads(ProcessTable table, Guards guards, Consumer<String> log) {
+    GuardUploads(ProcessTable table, IoSupplier<UploadGuard> guards, Consumer<String> log) {
         this.table = table;
         this.guards = guards;
         this.log = log;
@@ -36,7 +32,7 @@ final class GuardUploads {
             Thread.sleep((table.isExpected(LandfallSystem.MOUNT) ? INTERVAL : Duties.INTERVAL).toMillis());
             return;
         }
-        UploadGuard guard = guards.create();
+        UploadGuard guard = guards.get();
         while (mount.get().isAlive()) {
             Optional<String> danger = guard.check();
             if (danger.isPresent()) {

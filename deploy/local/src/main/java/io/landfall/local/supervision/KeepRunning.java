@@ -1,5 +1,6 @@
 package io.landfall.local.supervision;
 
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.FileErrors;
 import io.landfall.deployer.flink.StartException;
@@ -27,7 +28,7 @@ final class KeepRunning {
     private static final long MIN_FREE_BYTES = 128L << 20;
 
     private final String name;
-    private final Declared declared;
+    private final IoSupplier<ProcessSpec> declared;
     private final ProcessTable table;
     private final RestartRules rules;
     private final Changes changes;
@@ -35,14 +36,9 @@ final class KeepRunning {
     private final Consumer<String> log;
     private int failures;
 
-    /** The declaration of the process, by the current settings. */
-    interface Declared {
-        ProcessSpec spec() throws IOException;
-    }
-
     KeepRunning(
             String name,
-            Declared declared,
+            IoSupplier<ProcessSpec> declared,
             ProcessTable table,
             RestartRules rules,
             Changes changes,
@@ -62,7 +58,7 @@ final class KeepRunning {
         Optional<RunningProcess> running = table.find(name);
         if (running.isPresent()) {
             recovered(); // a command has started it
-            watch(declared.spec(), running.get());
+            watch(declared.get(), running.get());
         } else if (table.isExpected(name)) {
             restart();
         } else {
@@ -73,7 +69,7 @@ final class KeepRunning {
 
     private void restart() throws IOException, InterruptedException {
         Thread.sleep(rules.pause(failures).toMillis());
-        ProcessSpec spec = declared.spec();
+        ProcessSpec spec = declared.get();
         changes.await(MAX_WAIT_FOR_OTHERS, () -> table.find(name).isPresent() || areReady(spec.after()));
         if (Files.createDirectories(spec.folder()).toFile().getUsableSpace() < MIN_FREE_BYTES) {
             throw new IOException("the disk is full");

@@ -67,7 +67,6 @@ public final class LandfallSystem {
                 .orElseThrow();
     }
 
-    /** The processes that run. */
     public ProcessTable table() {
         return table;
     }

@@ -90,7 +90,7 @@ public final class AttributeFiles implements Handler {
         answers.remove(Senders.QUESTION);
         chosen.ifPresent(name -> answers.put(Senders.QUESTION, name));
         return new ReprocessFile.Terms(
-                entry.contractSha256(), entry.corrections(), answers, Map.of(Senders.QUESTION, sender), true);
+                entry.contractSha256(), entry.corrections(), answers, Map.of(Senders.QUESTION, sender), true, "");
     }
 
     private Plan plan(Order order, DatasetContract contract) throws IOException, RefusedException {

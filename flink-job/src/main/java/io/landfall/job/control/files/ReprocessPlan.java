@@ -35,7 +35,6 @@ record ReprocessPlan(
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<FileRef> versions,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> waiting) {
 
-    /** Collects a plan, file by file. */
     static final class Builder {
         private final Hdfs hdfs;
         private final Predicate<Version> differs;

@@ -1,6 +1,7 @@
 package io.landfall.job.control.janitor;
 
 import io.landfall.contract.internal.deletion.ValueSearch.Where;
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.ledger.KeptCompanion;
 import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Part;
@@ -37,10 +38,6 @@ final class FindValue {
         this.hdfs = hdfs;
         this.files = files;
         this.unsearched = unsearched;
-    }
-
-    private interface Look {
-        boolean finds() throws IOException;
     }
 
     List<Where> in(KeptContent content) throws IOException {
@@ -104,9 +101,9 @@ final class FindValue {
         return hdfs.original(new RawCopy(path, 0), hdfs.length(path));
     }
 
-    private boolean look(String name, String path, Look look) throws IOException {
+    private boolean look(String name, String path, IoSupplier<Boolean> look) throws IOException {
         try {
-            return hdfs.exists(path) && look.finds();
+            return hdfs.exists(path) && look.get();
         } catch (UnreadableFileException e) {
             // The bytes of our own tars were searched, and no entry names a file in this one.
             if (!(name.equals(path) && path.endsWith(".tar"))) {

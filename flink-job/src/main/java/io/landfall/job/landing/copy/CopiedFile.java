@@ -29,18 +29,9 @@ public record CopiedFile(
         List<KeptCompanion> companions,
         Optional<String> sender) {
 
-    CopiedFile(
-            ClaimedFile claimed,
-            String sha256,
-            Optional<String> md5,
-            Optional<Inspection> inspection,
-            Optional<Failure> failure,
-            List<KeptCompanion> companions) {
-        this(claimed, sha256, md5, inspection, failure, companions, Optional.empty());
-    }
-
     public static CopiedFile failed(ClaimedFile claimed, String sha256, Failure failure) {
-        return new CopiedFile(claimed, sha256, Optional.empty(), Optional.empty(), Optional.of(failure), List.of());
+        return new CopiedFile(
+                claimed, sha256, Optional.empty(), Optional.empty(), Optional.of(failure), List.of(), Optional.empty());
     }
 
     /** One that could not be read. */
@@ -52,7 +43,6 @@ public record CopiedFile(
         return claimed.file();
     }
 
-    /** Whether there is a copy of it. */
     public boolean isCopied() {
         return !sha256.isEmpty();
     }

@@ -121,7 +121,14 @@ public final class CopyFiles {
         Optional<Inspection> inspection =
                 early.inspection().filter(any -> early.answers().equals(claim.answersFor(file)));
         return unnamed(
-                new CopiedFile(file, early.sha256(), Optional.empty(), inspection, Optional.empty(), List.of()),
+                new CopiedFile(
+                        file,
+                        early.sha256(),
+                        Optional.empty(),
+                        inspection,
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty()),
                 temporary,
                 folder);
     }
@@ -146,9 +153,16 @@ public final class CopyFiles {
 
     private static CopiedFile seen(ClaimedFile file, String sha256, Optional<String> md5, ScanInPassing scan) {
         try {
-            return new CopiedFile(file, sha256, md5, scan.finish(), Optional.empty(), List.of());
+            return new CopiedFile(file, sha256, md5, scan.finish(), Optional.empty(), List.of(), Optional.empty());
         } catch (UnreadableFileException e) {
-            return new CopiedFile(file, sha256, md5, Optional.empty(), Optional.of(e.failure("landing")), List.of());
+            return new CopiedFile(
+                    file,
+                    sha256,
+                    md5,
+                    Optional.empty(),
+                    Optional.of(e.failure("landing")),
+                    List.of(),
+                    Optional.empty());
         }
     }
 
@@ -222,7 +236,14 @@ public final class CopyFiles {
             files.add(
                     file.bytes() <= MAX_PREVIEW_BYTES
                             ? read(file, senders).copied()
-                            : new CopiedFile(file, "", Optional.empty(), Optional.empty(), Optional.empty(), List.of())
+                            : new CopiedFile(
+                                            file,
+                                            "",
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            List.of(),
+                                            Optional.empty())
                                     .from(contract.senders().ofPath(file.file().name())));
         }
         return files;
@@ -267,7 +288,14 @@ public final class CopyFiles {
 
         Original original = new BytesOriginal(content);
         return senders.read(
-                new CopiedFile(file, sha256, Optional.empty(), Optional.empty(), Optional.empty(), List.of()),
+                new CopiedFile(
+                        file,
+                        sha256,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty()),
                 original);
     }
 

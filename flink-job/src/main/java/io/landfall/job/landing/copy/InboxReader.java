@@ -1,6 +1,7 @@
 package io.landfall.job.landing.copy;
 
 import io.landfall.contract.internal.cloud.CloudFolder;
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.message.Message;
 import io.landfall.job.config.JobContracts;
 import io.landfall.rows.hdfs.FileNameCodec;
@@ -170,13 +171,9 @@ public final class InboxReader implements Inputs {
         return Hashes.hex(digest);
     }
 
-    private interface MountCall<T> {
-        T call() throws IOException;
-    }
-
-    private static <T> T ofMount(MountCall<T> call) throws IOException {
+    private static <T> T ofMount(IoSupplier<T> call) throws IOException {
         try {
-            return call.call();
+            return call.get();
         } catch (NoSuchFileException | AccessDeniedException e) {
             throw e;
         } catch (IOException e) {

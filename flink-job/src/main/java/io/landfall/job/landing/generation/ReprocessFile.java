@@ -62,16 +62,6 @@ public final class ReprocessFile {
             boolean keepsLayout,
             String by) {
 
-        /** For Landfall itself. */
-        public Terms(
-                String contract,
-                Optional<KeptCompanion> corrections,
-                Map<String, String> answers,
-                Map<String, String> lasting,
-                boolean keepsLayout) {
-            this(contract, corrections, answers, lasting, keepsLayout, "");
-        }
-
         /** The same for a person. */
         public Terms askedBy(String person) {
             return new Terms(contract, corrections, answers, lasting, keepsLayout, person);
@@ -81,18 +71,18 @@ public final class ReprocessFile {
         public static Terms confirming(LedgerEntry entry) {
             Map<String, String> answers = new TreeMap<>(entry.allAnswers());
             answers.put(Unusual.questionId(entry.file()), Unusual.FINE);
-            return new Terms(entry.contractSha256(), entry.corrections(), answers, Map.of(), true);
+            return new Terms(entry.contractSha256(), entry.corrections(), answers, Map.of(), true, "");
         }
 
         /** For a new search of an entry's layout, with these answers. Its corrections stay. */
         public static Terms anew(
                 String contract, LedgerEntry entry, Map<String, String> answers, Map<String, String> lasting) {
-            return new Terms(contract, entry.corrections(), answers, lasting, false);
+            return new Terms(contract, entry.corrections(), answers, lasting, false, "");
         }
 
         /** Those of an entry, but for the corrections. */
         public static Terms of(LedgerEntry entry, Optional<KeptCompanion> corrections) {
-            return new Terms(entry.contractSha256(), corrections, entry.allAnswers(), Map.of(), true);
+            return new Terms(entry.contractSha256(), corrections, entry.allAnswers(), Map.of(), true, "");
         }
     }
 

@@ -79,7 +79,7 @@ public final class Reservations {
                 LocalDate.ofInstant(old.modified(), ZoneOffset.UTC),
                 old.contractSha256(),
                 List.of(new ClaimedFile(
-                        next, old.bytes(), old.modified(), old.modified(), Optional.empty(), List.of())),
+                        next, old.bytes(), old.modified(), old.modified(), Optional.empty(), List.of(), Map.of())),
                 Optional.of(new Claim.Reprocess(
                         PREFIX + owner.id(), old.file().generation(), Optional.empty(), Map.of(), true)));
     }

@@ -152,7 +152,7 @@ final class GrowContract {
             List<String> headers = newHeaders(own);
             if (!own.isEmpty()
                     && (added.containsAll(headers)
-                            || HeaderHistory.of(named(added), named(headers))
+                            || HeaderHistory.of(HeaderHistory.Field.named(added), HeaderHistory.Field.named(headers))
                                     .matches()
                                     .isEmpty())) {
                 needs.put(file.copied().file(), own);
@@ -184,12 +184,6 @@ final class GrowContract {
                 .filter(change -> change.kind() == Growth.Kind.NEW_COLUMN)
                 .map(Growth::subject)
                 .distinct()
-                .toList();
-    }
-
-    private static List<HeaderHistory.Field> named(Collection<String> headers) {
-        return headers.stream()
-                .map(header -> new HeaderHistory.Field(header, List.of()))
                 .toList();
     }
 

@@ -113,6 +113,7 @@ record LegacyFile(
         List<CompanionFile> beside = companions.stream()
                 .map(kept -> new CompanionFile(kept.name(), kept.fileName(), kept.bytes(), kept.modified()))
                 .toList();
-        return new ClaimedFile(generation, bytes, modified, arrivedAt(), Optional.of("sha256:" + sha256), beside);
+        return new ClaimedFile(
+                generation, bytes, modified, arrivedAt(), Optional.of("sha256:" + sha256), beside, Map.of());
     }
 }

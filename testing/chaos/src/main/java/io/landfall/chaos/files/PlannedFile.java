@@ -18,10 +18,6 @@ import java.util.stream.Stream;
  */
 public record PlannedFile(int number, Dialect dialect, int rows, long seed, Mess mess) {
 
-    public PlannedFile(int number, Dialect dialect, int rows, long seed) {
-        this(number, dialect, rows, seed, Mess.NONE);
-    }
-
     public static List<String> datasets() {
         return Stream.concat(Stream.of(Dialect.values()).map(Dialect::dataset), Stream.of(Mess.DATASET))
                 .toList();

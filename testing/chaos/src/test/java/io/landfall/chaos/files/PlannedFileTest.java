@@ -87,7 +87,7 @@ class PlannedFileTest {
     }
 
     private static PlannedFile file(Dialect dialect, long seed) {
-        return new PlannedFile(17, dialect, ROWS, seed);
+        return new PlannedFile(17, dialect, ROWS, seed, Mess.NONE);
     }
 
     private static byte[] bytes(PlannedFile file) throws IOException {

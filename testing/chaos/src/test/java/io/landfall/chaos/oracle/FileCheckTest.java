@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.chaos.files.Dialect;
+import io.landfall.chaos.files.Mess;
 import io.landfall.chaos.files.PlannedFile;
 import io.landfall.contract.json.Json;
 import io.landfall.samples.SampleError;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The oracle finds each thing that can be wrong with the rows of a file. */
 class FileCheckTest {
-    private static final PlannedFile FILE = new PlannedFile(3, Dialect.SKIPPED, 2_000, 42);
+    private static final PlannedFile FILE = new PlannedFile(3, Dialect.SKIPPED, 2_000, 42, Mess.NONE);
     private static final String FILE_ID = "0123456789abcdef";
 
     private final Findings findings = new Findings();

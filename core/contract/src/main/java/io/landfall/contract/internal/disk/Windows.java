@@ -20,16 +20,11 @@ public final class Windows {
 
     private Windows() {}
 
-    /** A call to the file system. */
-    public interface Call<T> {
-        T run() throws IOException;
-    }
-
     /** Makes a call. On Windows, it is repeated for some seconds while the file may be in use. */
-    public static <T> T patiently(Call<T> call) throws IOException {
+    public static <T> T patiently(IoSupplier<T> call) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return call.run();
+                return call.get();
             } catch (FileSystemException e) {
                 if (!IS_HOST || e instanceof NoSuchFileException || attempt == ATTEMPTS) {
                     throw e;

@@ -59,7 +59,6 @@ public record LinePattern(
         }
     }
 
-    /** The same with another condition for the label. */
     public LinePattern labelled(String column, String whole, String start, String end) {
         return new LinePattern(column, whole, start, end, empty, outline, indent, traits);
     }

@@ -17,15 +17,10 @@ public record Measure(String column, Summary summary, Optional<String> weight, L
     public static final String UNIT_SEPARATOR = ", ";
 
     /** Of the number 1 in each row. */
-    public static final Measure ROWS = new Measure("", Summary.SUM, Optional.empty(), List.of());
+    public static final Measure ROWS = new Measure("", Summary.SUM, Optional.empty(), List.of(), false);
 
     public Measure {
         per = List.copyOf(per);
-    }
-
-    /** Of a number that is no year to date. */
-    public Measure(String column, Summary summary, Optional<String> weight, List<String> per) {
-        this(column, summary, weight, per, false);
     }
 
     /** The ways to summarise. */

@@ -37,12 +37,7 @@ public record LateAudit(Statement statement, List<Message> losses, Message probl
         losses = List.copyOf(losses);
     }
 
-    /** Of a file with this statement; empty if it has nothing to report. */
-    public static Optional<LateAudit> of(Statement whole) {
-        return of(whole, List.of());
-    }
-
-    /** The same with losses that no statement shows. */
+    /** Of a file with this statement, and losses that no statement shows; empty if it has nothing to report. */
     public static Optional<LateAudit> of(Statement whole, List<Message> losses) {
         List<Item> items = whole.items().stream()
                 .filter(item -> REPORTED.contains(item.kind()))

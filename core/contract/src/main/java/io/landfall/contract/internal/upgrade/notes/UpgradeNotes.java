@@ -2,6 +2,7 @@ package io.landfall.contract.internal.upgrade.notes;
 
 import io.landfall.contract.hdfs.WebHdfs;
 import io.landfall.contract.hdfs.WebHdfsFiles;
+import io.landfall.contract.internal.disk.IoSupplier;
 import io.landfall.contract.internal.runtime.Daemons;
 import io.landfall.contract.internal.upgrade.Upgrade;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -30,12 +31,6 @@ public final class UpgradeNotes {
         return RENEWING.get() > 0;
     }
 
-    /** Connects to HDFS, which may fail at first. */
-    @FunctionalInterface
-    public interface Connect {
-        LedgerFiles files() throws IOException;
-    }
-
     /** Writes an empty file below the root, or replaces it. */
     @FunctionalInterface
     public interface Touch {
@@ -48,12 +43,12 @@ public final class UpgradeNotes {
     }
 
     /** The same with another client of HDFS. */
-    public static void start(String service, Connect connect, Touch touch) {
+    public static void start(String service, IoSupplier<LedgerFiles> connect, Touch touch) {
         RENEWING.incrementAndGet();
         Daemons.start("upgrade note", () -> run(service, connect, touch));
     }
 
-    private static void run(String service, Connect connect, Touch touch) {
+    private static void run(String service, IoSupplier<LedgerFiles> connect, Touch touch) {
         try {
             while (renew(service, connect, touch)) {
                 Thread.sleep(INTERVAL.toMillis());
@@ -65,9 +60,10 @@ public final class UpgradeNotes {
     }
 
     /** Returns whether the note is still needed. */
-    private static boolean renew(String service, Connect connect, Touch touch) throws InterruptedException {
+    private static boolean renew(String service, IoSupplier<LedgerFiles> connect, Touch touch)
+            throws InterruptedException {
         try {
-            if (Upgrade.isFinished(connect.files())) {
+            if (Upgrade.isFinished(connect.get())) {
                 return false;
             }
             touch.write(FOLDER + "/" + service);
