@@ -9,7 +9,6 @@ final class ShutdownSignal {
     private final CountDownLatch requested = new CountDownLatch(1);
     private final CountDownLatch completed = new CountDownLatch(1);
 
-    /** Listens for the signal. */
     ShutdownSignal() {
         Runtime.getRuntime().addShutdownHook(new Thread(this::requestAndWait, "end"));
     }

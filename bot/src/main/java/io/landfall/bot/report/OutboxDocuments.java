@@ -79,7 +79,6 @@ public final class OutboxDocuments implements DocumentSource {
         return Files.isDirectory(outbox);
     }
 
-    /** A document of the outbox by its path there. */
     Path locate(String announced) throws IOException, UndeliverableException {
         Path root = outbox.toRealPath();
         Path file;

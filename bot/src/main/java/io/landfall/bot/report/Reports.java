@@ -190,7 +190,6 @@ public final class Reports implements EventReaction {
                                 .thenComparing(Made::at))));
     }
 
-    /** The report with an id. */
     public Optional<Made> find(Transaction transaction, String reportId) {
         return transaction.first("select body from report where report_id = ?", this::read, reportId);
     }

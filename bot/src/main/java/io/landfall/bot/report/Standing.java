@@ -38,7 +38,6 @@ public record Standing(
         return !changes.isEmpty() || successor.isPresent();
     }
 
-    /** The address of its page. */
     public String address() {
         return "/reports/" + made.report().reportId() + "/changes";
     }

@@ -90,7 +90,6 @@ public final class Texts {
         return Notation.in(language()).day(day);
     }
 
-    /** The name of a month, and its year. */
     public String month(YearMonth month) {
         return Notation.in(language()).month(month);
     }

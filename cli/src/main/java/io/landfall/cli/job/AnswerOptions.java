@@ -56,7 +56,6 @@ public final class AnswerOptions {
         return print(context.terminal(), send(context, installation, verb, arguments));
     }
 
-    /** Sends a command and waits for its answer. */
     public CommandResult send(
             CommandContext context, Installation installation, String verb, Map<String, String> arguments)
             throws IOException, InterruptedException {

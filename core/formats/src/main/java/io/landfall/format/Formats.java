@@ -62,7 +62,6 @@ public final class Formats {
 
     private Formats() {}
 
-    /** The descriptor of a format. */
     public static Format of(FileFormat id) {
         return ALL.stream().filter(format -> format.id() == id).findFirst().orElseThrow();
     }

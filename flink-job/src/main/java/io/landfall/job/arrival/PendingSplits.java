@@ -122,7 +122,6 @@ public final class PendingSplits<S extends SourceSplit> {
         assign();
     }
 
-    /** The unassigned splits. */
     public List<S> snapshot() {
         return splits.toList();
     }

@@ -101,7 +101,6 @@ public record Claim(
         return all;
     }
 
-    /** A unit of one file. */
     public static Claim of(ClaimedFile file, String contract) {
         return of(UnitRef.of(file.file()), List.of(file), contract);
     }

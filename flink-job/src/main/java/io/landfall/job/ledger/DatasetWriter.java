@@ -75,7 +75,6 @@ final class DatasetWriter {
         return log;
     }
 
-    /** The newest state. */
     DatasetState refresh() throws IOException {
         log().refresh();
         while (mayHaveUnadopted) {

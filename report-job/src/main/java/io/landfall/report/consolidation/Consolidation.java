@@ -65,7 +65,6 @@ public final class Consolidation {
                         && !Files.exists(form.template(language)));
     }
 
-    /** The form's title with the period. */
     public String title(String ofForm) {
         return days.map(period -> PeriodText.filled(
                         ofForm + " " + PeriodText.FOR_PERIOD, PeriodText.of(period), source.language()))

@@ -112,7 +112,6 @@ public final class StoredRows {
                 .toList();
     }
 
-    /** Whether the rows have a column. */
     public boolean has(String column) {
         return types.containsKey(column);
     }

@@ -29,7 +29,6 @@ public final class TimeColumn {
         this.type = type;
     }
 
-    /** The local time. */
     public Column local() {
         Column column = col(name);
         if (type instanceof ColumnType.Timestamp timestamp && !timestamp.zone().isEmpty()) {

@@ -93,7 +93,6 @@ public sealed interface Cell {
         }
     }
 
-    /** A cell with a text. */
     static Cell text(String text) {
         return new Text(text);
     }

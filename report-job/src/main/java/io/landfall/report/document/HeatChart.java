@@ -46,12 +46,10 @@ public record HeatChart(
                 : Math.min(MAX_LETTERS_UPWARDS, longest);
     }
 
-    /** The highest value. */
     public double highest() {
         return cells.stream().mapToDouble(Cell::value).max().orElse(0);
     }
 
-    /** The lowest value. */
     public double lowest() {
         return cells.stream().mapToDouble(Cell::value).min().orElse(0);
     }

@@ -23,7 +23,6 @@ public enum SeriesColor {
         this.rgb = rgb;
     }
 
-    /** The colour. */
     public Color color() {
         return new Color(rgb);
     }

@@ -10,10 +10,8 @@ import java.util.Optional;
 /** What a report covers: one file or several. The same scope always gives the same report id. */
 public sealed interface ReportScope {
 
-    /** The dataset. */
     String dataset();
 
-    /** The report's id for a form. */
     String reportId(String form);
 
     /** The file, if the report covers only one. */

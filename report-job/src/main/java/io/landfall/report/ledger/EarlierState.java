@@ -95,7 +95,6 @@ public final class EarlierState {
                 .at();
     }
 
-    /** The contract with a hash. */
     public DatasetContract contract(String sha256) throws IOException {
         return contract(files, dataset, sha256, state.number());
     }

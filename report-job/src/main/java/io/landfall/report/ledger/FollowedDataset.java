@@ -83,7 +83,6 @@ public final class FollowedDataset {
         return news.anew() || !news.changes().isEmpty();
     }
 
-    /** All files. */
     public DatasetFiles all(DatasetContract contract) throws IOException {
         // Before the history, so that a run which is sealed meanwhile is in one of them.
         List<OpenFiles.OpenFile> open = Recording.of(contract).isPresent() ? OpenFiles.of(files, dataset) : List.of();

@@ -66,7 +66,6 @@ record WrittenMark(
         return text().replaceAll("^\\{+|}+$", "");
     }
 
-    /** The query that it names. */
     Optional<String> query() {
         return Placeholder.in(text()).stream()
                 .map(Placeholder::query)

@@ -116,7 +116,6 @@ public final class Outbox {
         return new WithdrawnCopies(this, folder.resolve(".withdrawn"), cloud);
     }
 
-    /** Where a document is. */
     public Path path(Document document) {
         return folder.resolve(document.path());
     }

@@ -30,7 +30,6 @@ public final class PlanForm {
         this.figures = PlanQueries.figures(plan);
     }
 
-    /** All its files. */
     public FormArchive archive() throws IOException {
         Map<String, byte[]> files = new PlanQueries(plan).files();
         files.put("form.yaml", yaml().getBytes(StandardCharsets.UTF_8));

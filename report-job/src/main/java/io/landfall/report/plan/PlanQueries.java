@@ -23,7 +23,6 @@ public final class PlanQueries {
         this.figures = String.join(", ", figures(plan));
     }
 
-    /** The columns of the figures. */
     static List<String> figures(ReportPlan plan) {
         return IntStream.rangeClosed(1, plan.figures().size())
                 .mapToObj(i -> "figure" + i)

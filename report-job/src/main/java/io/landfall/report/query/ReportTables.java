@@ -431,7 +431,6 @@ final class ReportTables {
                         .map(rows -> CuratedRows.withIds(rows, sealed));
     }
 
-    /** Names of all tables. */
     static List<String> names(ReportSource source) {
         return Stream.concat(
                         Stream.of(

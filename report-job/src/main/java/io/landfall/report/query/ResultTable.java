@@ -18,7 +18,6 @@ public record ResultTable(String name, List<String> columns, List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    /** Whether it has a column. */
     public boolean has(String column) {
         return columns.contains(column);
     }

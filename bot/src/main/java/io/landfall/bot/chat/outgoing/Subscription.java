@@ -21,7 +21,6 @@ public record Subscription(boolean all, Set<String> datasets) {
         datasets = Set.copyOf(datasets);
     }
 
-    /** Whether a dataset is among them. */
     public boolean has(String dataset) {
         return all || datasets.contains(dataset);
     }

@@ -172,7 +172,6 @@ public final class ReceiptWriter {
         return lines;
     }
 
-    /** The period and the totals of a file. */
     public List<Receipt.Line> figures(FileView file, FileTotals sums, Texts texts) {
         List<Receipt.Line> lines = new ArrayList<>();
         String period = Stream.concat(sums.first().stream(), sums.last().stream())

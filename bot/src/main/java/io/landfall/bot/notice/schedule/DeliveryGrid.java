@@ -94,7 +94,6 @@ public final class DeliveryGrid {
         }
     }
 
-    /** The grid of a dataset with these totals. */
     public static DeliveryGrid of(Transaction transaction, DatasetContract contract, SenderTotals totals, Instant now) {
         return new DeliveryGrid(
                 contract,

@@ -19,7 +19,6 @@ public final class ShownContracts {
         this.hdfs = hdfs;
     }
 
-    /** The dataset in the path. */
     public static String dataset(Context context) {
         String dataset = context.pathParam("dataset");
         if (!FileRef.isDataset(dataset)) {

@@ -53,7 +53,6 @@ public record ScheduleFields(String every, int day, int weekday, LocalTime time)
         };
     }
 
-    /** A day of the week for people. */
     public static String nameOf(int weekday, Texts texts) {
         return DayOfWeek.of(weekday).getDisplayName(TextStyle.FULL_STANDALONE, Locale.forLanguageTag(texts.language()));
     }

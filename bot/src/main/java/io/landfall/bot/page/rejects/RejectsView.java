@@ -171,7 +171,6 @@ public record RejectsView(RejectedRows found, RejectOverview overview, String et
         return action(filter(cause, value).addTo(ofFile(Verb.DROP)));
     }
 
-    /** Drops one row. */
     public String drop(Line line) {
         return action(ofFile(Verb.DROP)
                 .with(Argument.LINES, Long.toString(line.place().line()))

@@ -66,7 +66,6 @@ public final class ContactPages implements WebFeature {
         this.clock = clock;
     }
 
-    /** The address of a sender's page. */
     public static String address(String dataset, String sender) {
         return "/datasets/" + dataset + "/senders/contact?sender=" + URLEncoder.encode(sender, StandardCharsets.UTF_8);
     }

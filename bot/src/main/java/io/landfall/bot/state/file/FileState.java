@@ -228,7 +228,6 @@ public record FileState(
                         : failedAs(FailureKind.COPY) ? FileStatus.COPY : FileStatus.FAILED));
     }
 
-    /** Whether it has one of these states. */
     public boolean is(FileStatus... any) {
         return status().filter(List.of(any)::contains).isPresent();
     }
@@ -364,7 +363,6 @@ public record FileState(
         return wentOnAs.isPresent() && sealed.isEmpty() && failed.isEmpty() && !passed(FileStage.ARRIVED);
     }
 
-    /** Whether no dataset takes it. */
     public boolean hasNoDataset() {
         return file.dataset().equals(Layout.NO_DATASET);
     }

@@ -16,7 +16,6 @@ public final class FileVersions {
         this.datasets = datasets;
     }
 
-    /** The file that an event is about. */
     public static Optional<FileRef> subject(EventData data) {
         return FileState.subject(data);
     }

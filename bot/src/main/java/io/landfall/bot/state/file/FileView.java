@@ -123,7 +123,6 @@ public record FileView(
         return inForce.map(known -> found.labelled(known, texts.language())).orElse(found);
     }
 
-    /** Whether it has one of these states. */
     public boolean is(FileStatus... any) {
         return known.is(any);
     }

@@ -31,7 +31,6 @@ public final class SenderFiles {
      */
     public record OwnFile(FileView view, Optional<ShownQuestion> question) {}
 
-    /** Finds files of this sender of a dataset. */
     public SenderFiles(Datasets datasets, String dataset, Sender sender) {
         this.datasets = datasets;
         this.dataset = dataset;

@@ -7,7 +7,6 @@ public enum WaitEnd {
     /** It was taken as the companion of another file, or as a file of a new dataset. */
     TAKEN;
 
-    /** Key of the text that explains it. */
     public String textKey() {
         return "wait-end." + name();
     }

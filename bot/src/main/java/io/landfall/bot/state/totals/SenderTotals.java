@@ -134,7 +134,6 @@ public final class SenderTotals {
         return Collections.unmodifiableMap(arrivals);
     }
 
-    /** The rows of a sender in a period. */
     public Sum of(String sender, LocalDate period) {
         return cells.getOrDefault(new Key(sender, period), new Sum(0, false));
     }

@@ -36,7 +36,6 @@ record WantedRows(Target.Dataset dataset, DatasetState state, Instant since, Map
      */
     record Difference(Set<String> removed, List<PublishedVersion> written, List<Place> withdrawn) {}
 
-    /** Compares everything. */
     Difference compare(Map<String, Target.Held> held) {
         return difference(held, held.keySet(), state.versions().stream(), state.places().stream());
     }

@@ -84,7 +84,6 @@ public final class PostgresServer implements AutoCloseable {
         return start(folder, port, Programs.forData(data, folder.resolve("programs")), remote);
     }
 
-    /** Starts the server with certain programs. */
     static PostgresServer start(Path folder, int port, Programs programs, Optional<RemoteAccess> remote)
             throws IOException, InterruptedException {
         LOG.info("PostgreSQL {} of {}", programs.version(), programs.folder());

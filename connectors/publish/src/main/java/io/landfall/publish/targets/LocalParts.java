@@ -93,7 +93,6 @@ public final class LocalParts implements AutoCloseable {
         return error.replaceAll("/[\\w./-]{0,200}" + FOLDER_PREFIX + "[\\w./]+", "…");
     }
 
-    /** The entry that names the parts of a version. */
     public LedgerEntry entry(Version version) throws IOException {
         Version.Stored stored = version.stored();
         return entry(stored.unit(), stored.file())

@@ -34,7 +34,6 @@ public final class StoredFiles implements FileLookup {
         this.hdfs = hdfs;
     }
 
-    /** The contract in force. */
     public DatasetContract contract(String dataset) throws IOException, NoAnswerException {
         ContractStore store = new ContractStore(hdfs);
         String sha256 = store.inForce(dataset)

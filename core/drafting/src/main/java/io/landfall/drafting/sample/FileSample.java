@@ -349,7 +349,6 @@ public final class FileSample {
         return firstRows;
     }
 
-    /** The first table. */
     public FoundTable found() {
         return tables.get(0).found();
     }

@@ -2,7 +2,6 @@ package io.landfall.format.csv;
 
 /** Receives the fields that a {@link CsvParser} finds, as places in its own bytes. */
 public interface FieldSink {
-    /** The bytes to parse. */
     byte[] data();
 
     /** Whether the parser must pause. */

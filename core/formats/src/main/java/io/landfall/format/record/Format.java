@@ -33,7 +33,6 @@ public interface Format {
     /** Why an upload is incomplete. Empty if it seems complete, or has another format: waiting would not help then. */
     Optional<Message> missingEnd(Upload upload) throws IOException;
 
-    /** Opens an entry for the columns of a contract. */
     RecordReader open(DatasetContract contract, Container container, int entry, Syntax syntax) throws IOException;
 
     /** An uncompressed file that may still grow, with what its contract declares. */

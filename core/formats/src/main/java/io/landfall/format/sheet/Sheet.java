@@ -125,7 +125,6 @@ public final class Sheet {
                 .toList();
     }
 
-    /** The columns that have cells. */
     public IntStream columns() {
         return columns.stream();
     }

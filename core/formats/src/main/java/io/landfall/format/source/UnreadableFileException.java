@@ -57,7 +57,6 @@ public final class UnreadableFileException extends IOException {
         return reason;
     }
 
-    /** The message for the file's sender. */
     public Message coded() {
         return coded;
     }

@@ -46,7 +46,6 @@ public final class AuditedColumns {
                 .orElse(BigDecimal.ONE);
     }
 
-    /** The titles of these columns. */
     public static List<String> titles(DatasetContract contract, Optional<TableLayout> layout) {
         return amounts(contract, layout).stream()
                 .map(index -> contract.columns().get(index).title())

@@ -94,7 +94,6 @@ public final class FormLines {
         return declaring(by, lines, FormSummaries.ofLines(lines, List.of()));
     }
 
-    /** The same with the summary of each line. */
     public static Edit declaring(List<String> by, List<String> lines, List<Measure.Summary> summaries) {
         Map<String, List<String>> form = new TreeMap<>(Map.of("by", by, "lines", lines));
         form.put("first", FormSummaries.having(Measure.Summary.FIRST, lines, summaries));

@@ -36,7 +36,6 @@ public final class FormSummaries {
         this.samples = samples.stream().limit(MAX_SAMPLES).toList();
     }
 
-    /** A summary for each line. */
     public static List<Summary> ofLines(List<String> lines, List<Sample> samples) {
         return new FormSummaries(lines, samples).corrected(FormSummaries::ofLine);
     }
@@ -46,7 +45,6 @@ public final class FormSummaries {
         return new FormSummaries(headers, samples).corrected(FormSummaries::ofColumn);
     }
 
-    /** The names that have a certain summary. */
     public static List<String> having(Summary wanted, List<String> names, List<Summary> summaries) {
         return IntStream.range(0, names.size())
                 .filter(at -> summaries.get(at) == wanted)

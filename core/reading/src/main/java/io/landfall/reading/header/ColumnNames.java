@@ -150,7 +150,6 @@ public final class ColumnNames {
         return (int) IntStream.of(match(header)).filter(column -> column >= 0).count();
     }
 
-    /** Whether a name is the declared one of a column, or an alias. */
     boolean isDeclared(String name, Column column) {
         return renaming.apply(name).equals(HeaderKey.tidy(column.source()))
                 || contract.reading().aliasesOf(column).contains(name)

@@ -56,7 +56,6 @@ public enum Likeness {
         };
     }
 
-    /** The sign of their words. */
     static Likeness ofWords(Field one, Field other) {
         return new SimilarHeader(one.header()).likeness(new SimilarHeader(other.header()));
     }

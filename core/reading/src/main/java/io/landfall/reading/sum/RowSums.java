@@ -67,7 +67,6 @@ public final class RowSums {
             return to.rows - from.rows;
         }
 
-        /** Whether it has all rows. */
         public boolean isWhole() {
             return rows() == whole().rows();
         }

@@ -84,7 +84,6 @@ public final class TypedBatch {
         return context;
     }
 
-    /** Whether this is the range's last batch. */
     public boolean isLast() {
         return last;
     }

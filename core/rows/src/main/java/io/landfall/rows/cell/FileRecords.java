@@ -50,7 +50,6 @@ public record FileRecords(DatasetContract contract, LandedFile file, Original or
         return new FileRecords(contract, file, original, others);
     }
 
-    /** Passes all records to a consumer, in their order. */
     public void each(Consumer<FileRecord> consumer) throws IOException {
         read(range -> true, row -> true, consumer);
     }

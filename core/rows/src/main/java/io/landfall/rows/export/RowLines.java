@@ -69,7 +69,6 @@ public final class RowLines {
                 .toList();
     }
 
-    /** Whether its rows are on several sheets. */
     boolean hasSheets() {
         return sheets.size() > 1;
     }

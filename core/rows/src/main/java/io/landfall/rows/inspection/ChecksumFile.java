@@ -36,7 +36,6 @@ public final class ChecksumFile {
             this.digits = digits;
         }
 
-        /** The kind that a file name ends with. */
         public static Optional<Kind> of(String name) {
             for (Kind kind : KINDS) {
                 int stem = name.length() - kind.suffix.length();

@@ -120,7 +120,6 @@ final class DeclaredContent {
         return present;
     }
 
-    /** Reads all records. */
     static long count(RecordReader reader) throws IOException {
         Counter counter = new Counter();
         while (reader.read(counter)) {

@@ -32,7 +32,6 @@ final class JoinedTexts implements BatchReader {
         this.charset = charset;
     }
 
-    /** Whether the rows of a range need this. */
     static boolean isNeededBy(RangeContext context) {
         return context.table()
                 .filter(table -> !table.lines().continued().isEmpty())

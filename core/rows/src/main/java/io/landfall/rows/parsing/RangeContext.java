@@ -185,7 +185,6 @@ public record RangeContext(
     }
 
     /** Whether the records are delimited text. */
-    /** Whether its file is a delimited text. */
     public boolean isDelimited() {
         return format() == FileFormat.CSV;
     }

@@ -40,7 +40,6 @@ final class LinearScale {
         this.wholeOffset = this.offset.movePointRight(scale).doubleValue();
     }
 
-    /** Scales a value. */
     double of(double value) {
         double result = exact(value, lastDigits);
         if (!Double.isNaN(result)) {

@@ -44,7 +44,6 @@ final class ResultTables {
         return "_landfall_" + table.tableName();
     }
 
-    /** The tables to store. */
     List<ResultTable> filled() {
         return filled.stream()
                 .filter(table -> !table.isReplacedIn(request.sql()))

@@ -110,7 +110,6 @@ public final class CellCheck {
                 .orElse(text);
     }
 
-    /** Whether a cell is valid as it is. */
     boolean holds(int column, byte[] text) {
         return checks.get(column).brokenRule(text).equals(ColumnRules.HOLDS);
     }

@@ -50,7 +50,6 @@ final class RowViolations {
         return rows[row];
     }
 
-    /** Number of rows with a violation. */
     int count() {
         return count;
     }

@@ -43,7 +43,6 @@ final class GroupKeys {
         return read.contract().dataset().equals(own.dataset());
     }
 
-    /** The columns that give the key of a group. */
     List<String> columns(String group) {
         return columns.computeIfAbsent(group, any -> switch (group) {
             case OWN_LINE, FigureTable.LINE -> read.form().map(FixedForm::by).orElseGet(() -> alike(ownLine()));
@@ -83,7 +82,6 @@ final class GroupKeys {
                         .anyMatch(name -> senderCalled(own, name).isPresent());
     }
 
-    /** Whether the cells have keys of a group. */
     boolean knows(String group) {
         return group.equals(FigureTable.SENDER)
                 ? hasSenders() || cells.stream().anyMatch(cell -> !sender(cell).isEmpty())

@@ -102,7 +102,6 @@ public final class FlinkRest {
         throw new IOException("the TaskManager has not registered with the JobManager");
     }
 
-    /** Flink's description of one job. */
     public JsonNode job(String id) throws IOException, InterruptedException {
         return fromGraph(address("/jobs/" + id));
     }

@@ -17,7 +17,6 @@ public final class ServiceStates implements AutoCloseable {
     private final EventReader events;
     private final Map<String, KnownState> newest = new ConcurrentHashMap<>();
 
-    /** Connects. */
     public ServiceStates(String bootstrapServers) {
         this.events = new EventReader(bootstrapServers, List.of(EventType.SERVICE));
     }

@@ -24,7 +24,6 @@ public final class ConsumerGroups implements AutoCloseable {
     private final Admin admin;
     private final BrokerRetry broker;
 
-    /** Connects. */
     public ConsumerGroups(String bootstrapServers) {
         this.admin = KafkaClients.admin(bootstrapServers);
         this.broker = new BrokerRetry(bootstrapServers);

@@ -285,7 +285,6 @@ public final class StatusPage {
                 .stripTrailing();
     }
 
-    /** Row counts in words. */
     public static String rows(RowCounts rows) {
         String text = String.format(
                 Locale.ROOT,

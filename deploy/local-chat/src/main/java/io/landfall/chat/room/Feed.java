@@ -54,7 +54,6 @@ public final class Feed {
             }
         }
 
-        /** Waits for the next event. */
         public Optional<Event> next(long seconds) throws InterruptedException {
             return Optional.ofNullable(backlog.poll(seconds, TimeUnit.SECONDS));
         }

@@ -4,7 +4,6 @@ import java.util.Optional;
 
 /** Something that the bot has to hear of: a message or the press of a button. */
 public record Update(int updateId, Optional<Message> message, Optional<CallbackQuery> callbackQuery) {
-    /** A message of a user. */
     public static Update of(int updateId, Message message) {
         return new Update(updateId, Optional.of(message), Optional.empty());
     }

@@ -88,7 +88,6 @@ public final class LandfallSystem {
         return connections.webHdfs();
     }
 
-    /** The streaming job. */
     public JobControl job(Consumer<String> say) {
         return connections.job(say);
     }

@@ -128,7 +128,6 @@ public final class LocalSettings {
         return settings;
     }
 
-    /** A port, with the setting that changes it. */
     public ListenPort port(Setting setting) {
         return new ListenPort(settings.count(setting), setting.variable());
     }

@@ -25,7 +25,6 @@ final class Metrics {
         this.settings = settings;
     }
 
-    /** A process of Flink. */
     Declaration flink(Declaration process, Setting port) {
         if (!settings.exposesMetrics()) {
             return process;

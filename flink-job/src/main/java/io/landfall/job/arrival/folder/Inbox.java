@@ -46,7 +46,6 @@ public interface Inbox {
             return true;
         }
 
-        /** A regular file. */
         void file(Entry file);
 
         void folder(String name);

@@ -35,7 +35,6 @@ public record Order(String id, String verb, Map<String, String> arguments, Strin
         return argument.in(arguments);
     }
 
-    /** An argument that the verb requires. */
     public <T> T required(Argument<T> argument) {
         return find(argument).orElseThrow();
     }

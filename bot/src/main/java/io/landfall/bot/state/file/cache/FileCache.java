@@ -72,7 +72,6 @@ public final class FileCache implements EventReaction {
         this.gaps = new KnownGaps(hdfs);
     }
 
-    /** Takes the news of a history. */
     public void note(String dataset, History.News news) {
         if (news.anew()) {
             due(dataset).needsAll(true);

@@ -32,7 +32,6 @@ public record CheckList(List<Check> checks) {
         checks = Check.combined(Stream.concat(reported.stream(), missing).toList());
     }
 
-    /** The worst state. */
     public State state() {
         return checks.stream().map(Check::state).max(Comparator.naturalOrder()).orElseThrow();
     }

@@ -40,7 +40,6 @@ public record Evaluation(
         return equals(NONE);
     }
 
-    /** The formula of a column. */
     public Optional<String> formulaOf(String column) {
         return formulas.stream()
                 .filter(each -> each.column().equals(column))
@@ -48,7 +47,6 @@ public record Evaluation(
                 .findFirst();
     }
 
-    /** The phases that a column names. */
     public Optional<Phases> phasesOf(String column) {
         return phases.stream().filter(each -> each.column().equals(column)).findFirst();
     }

@@ -75,7 +75,6 @@ public final class Evaluator {
                                 .with("hint", Phrases.didYouMean(call.text(), FunctionNames.all())));
     }
 
-    /** The value of a number in a formula. */
     public static BigDecimal literal(Node number) {
         if (!number.text().matches("[-+]?[\\d.]{1,38}([eE][-+]?\\d\\d?)?")) {
             throw number.mistake(Message.of("figure.too-large"));

@@ -18,7 +18,6 @@ public final class FormulaException extends RuntimeException {
         this.mistake = mistake;
     }
 
-    /** The mistake. */
     public FormulaPreview.Mistake mistake() {
         return mistake;
     }

@@ -26,7 +26,6 @@ public final class OpenFiles {
      */
     public record OpenFile(String fileId, int generation, String name, boolean landed) {}
 
-    /** The files of a dataset that are on their way. */
     public static List<OpenFile> of(LedgerFiles hdfs, String dataset) throws IOException {
         List<OpenFile> files = new ArrayList<>();
         for (String folder : List.of(Layout.queue(dataset), Layout.queueOfMany(dataset))) {

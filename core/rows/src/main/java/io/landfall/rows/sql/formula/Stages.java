@@ -40,7 +40,6 @@ final class Stages {
         return baseTypes.containsKey(column);
     }
 
-    /** A column of the view. */
     Term read(String column) {
         String type = Objects.requireNonNull(baseTypes.get(column));
         types.put(column, type);

@@ -25,7 +25,6 @@ public final class NewProperties {
                         && files.names("raw/" + Layout.PROBE).isEmpty());
     }
 
-    /** Those that a contract has. */
     public static List<String> of(DatasetContract contract) {
         List<String> found = new ArrayList<>();
         contract.series().ifPresent(series -> found.add(SeriesRules.PROPERTY));
