@@ -9,6 +9,7 @@ import io.landfall.contract.dataset.ReadingRules.OddValues;
 import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.runtime.Resources;
+import io.landfall.contract.internal.summary.FormSections;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
@@ -123,6 +124,19 @@ public final class ContractKeys {
             .onChange(OnChange.KEEP_ROWS)
             .editedAs(Field.NONE, Message.of("mark.label"));
 
+    public static final ContractKey<FormSections> FORM_SECTIONS = ContractKey.ofDataset(
+                    FormSections.PROPERTY, FormSections.NONE, FormSectionsParser::read)
+            .withSchema("""
+                    {"type": "array", "minItems": 2, "maxItems": 30, "items": {"$ref": "#/$defs/FormSection"}}""", "The tables of a [fixed form](reports/fixed-forms.md) that has several.")
+            .onChange(OnChange.KEEP_ROWS);
+
+    public static final ContractKey<Map<String, Boolean>> FROM_SECTION = ContractKey.ofColumn(
+                    "landfall.fromSection", ContractKeys::takesSection)
+            .withSchema("""
+                    {"const": true}""", "Takes the name of the row's section in a [fixed form](reports/fixed-forms.md).")
+            .onChange(OnChange.KEEP_ROWS)
+            .asSource();
+
     /** Messages list keys in this order. */
     public static final List<ContractKey<?>> ALL = List.of(
             OPEN,
@@ -136,7 +150,9 @@ public final class ContractKeys {
             FROM_GROUP,
             SIGN,
             FROM_TITLE,
-            MARKS);
+            MARKS,
+            FORM_SECTIONS,
+            FROM_SECTION);
 
     /** The keys that say where the values of a column come from. */
     public static final List<ContractKey<?>> SOURCES = where(ContractKey::isSource);
@@ -185,6 +201,14 @@ public final class ContractKeys {
                         && entry.column().position() == 0,
                 "is for a column of the type string without a position");
         return entry.value().asInt();
+    }
+
+    private static boolean takesSection(KeyEntry entry) {
+        entry.require(
+                entry.column().type() instanceof ColumnType.Text
+                        && entry.column().position() == 0,
+                "is for a column of the type string without a position");
+        return true;
     }
 
     private static TitleCell titleCell(KeyEntry entry) {

@@ -1,6 +1,7 @@
 package io.landfall.rows.parsing;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.internal.series.SeriesRules;
 import io.landfall.reading.date.FileDates;
 import io.landfall.reading.date.TitleDates;
@@ -42,6 +43,11 @@ final class NameColumns implements BatchReader {
     }
 
     private static String nameFor(Column column, RangeContext context) {
+        if (ContractKeys.FROM_SECTION.isSetIn(context.contract(), column.name())) {
+            return context.table()
+                    .map(table -> table.titles().get(column.name()))
+                    .orElse("");
+        }
         if (context.contract().reading().fromTitle().containsKey(column.name())) {
             return context.table()
                     .map(table -> table.titles().get(column.name()))
