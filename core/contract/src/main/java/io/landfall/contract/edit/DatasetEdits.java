@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.ReportBinding;
-import io.landfall.contract.internal.formula.FormulaText;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormFormula;
@@ -13,6 +12,7 @@ import io.landfall.contract.message.Message;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Changes what a contract declares for its dataset as a whole. */
@@ -215,7 +215,7 @@ final class DatasetEdits {
             editor.setProperty(root, OVERVIEW, overview);
         }
         if (editor.property(root, FixedForm.PROPERTY).path("formulas") instanceof ArrayNode formulas) {
-            formulas.removeIf(formula -> hasLostColumn(FormulaText.names(formula.asText()), dropped));
+            formulas.removeIf(formula -> hasLostColumn(formula.asText(), dropped));
         }
         JsonNode report = editor.property(root, REPORT);
         if (List.of("table-summary", ReportBinding.TABLE_FORM, ReportBinding.CONSOLIDATED_FORM)
@@ -226,10 +226,11 @@ final class DatasetEdits {
         }
     }
 
-    private boolean hasLostColumn(List<String> names, Map<String, JsonNode> dropped) {
-        return names.stream()
-                        .allMatch(name -> dropped.containsKey(name)
-                                || editor.findColumn(name).isPresent())
+    private boolean hasLostColumn(String formula, Map<String, JsonNode> dropped) {
+        Predicate<String> wasColumn =
+                name -> dropped.containsKey(name) || editor.findColumn(name).isPresent();
+        List<String> names = FormFormula.namesWithoutLinesOfCells(formula, wasColumn);
+        return names.stream().allMatch(wasColumn)
                 && !names.stream().allMatch(name -> isColumn(root.textNode(name), "integer|number"));
     }
 

@@ -73,7 +73,7 @@ final class DraftFormulas {
         if (!table.found().positions().isEmpty()) {
             addFormulas(rows, fields, table.found().positions());
         }
-        FormCells form = new FormCells(month, cells, true);
+        FormCells form = new FormCells(month, cells, 0);
         forms.add(form);
         return form;
     }
@@ -193,8 +193,7 @@ final class DraftFormulas {
     private boolean passes(List<Result> results) {
         Collection<Long> failures = results.stream()
                 .filter(result -> !result.agrees())
-                .collect(
-                        Collectors.groupingBy(result -> List.of(result.line(), result.column()), Collectors.counting()))
+                .collect(Collectors.groupingBy(Result::cell, Collectors.counting()))
                 .values();
         return 2 * failures.stream().mapToLong(Long::longValue).sum() < Math.max(1, results.size())
                 && failures.stream().allMatch(count -> count <= Math.max(1, forms.size() / 2));

@@ -140,7 +140,7 @@ class FormFormulasTest {
                                     new FormCells.Line(1, Map.of("plan", rounded, "fact", rounded)));
                         });
 
-                assertThat(checks.of(List.of(new FormCells(Optional.empty(), lines, true)), List.of()))
+                assertThat(checks.of(List.of(new FormCells(Optional.empty(), lines, 0)), List.of()))
                         .as("%s", lines)
                         .extracting(Check::state)
                         .containsExactly(slip == 0 ? State.HOLDS : State.FAILS);
@@ -159,8 +159,10 @@ class FormFormulasTest {
 
     @Test
     void aFormulaTakesTitlesAndEndsWithItsColumn() throws IOException {
-        ContractEditor editor = editedTo("[% of plan] = [Fact] / [Plan]", "[Profit] = [Sales] - [40]");
-        assertThat(form(editor.contract()).formulas()).startsWith("[of_plan] = [fact] / [plan]");
+        ContractEditor editor =
+                editedTo("[% of plan] = [Fact] / [Plan]", "[10; Plan] = [50; Fact]", "[Profit] = [Sales] - [40]");
+        assertThat(form(editor.contract()).formulas())
+                .startsWith("[of_plan] = [fact] / [plan]", "[10; plan] = [50; fact]");
 
         Edits.apply(List.of(Edit.of("plan", Attribute.HEADER, "")), editor);
 
@@ -184,6 +186,8 @@ class FormFormulasTest {
             value = {
                 "[40] = [20] + [35] | [35] is neither a column",
                 "[40] = [20] + [fact] | write one line as a formula of other lines",
+                "[40; fact] = [20] | one cell as a formula of other cells",
+                "[40; fact] = [35; plan] | [35; plan] is neither a column",
                 "[20] + [30] | write one line as a formula of other lines",
                 "[plan] = YTD([fact], 13) | from 1 to 12"
             })

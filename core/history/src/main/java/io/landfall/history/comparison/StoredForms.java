@@ -16,14 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
-/** Collects the stored rows of a file as forms: one for each period and title. */
+/** Collects the stored rows of a file as forms: one for each period and title, with all its sections. */
 final class StoredForms {
     private final RowShape shape;
     private final FormFormulas formulas;
     private final Map<Key, Map<String, FormCells.Line>> forms = new LinkedHashMap<>();
-    private boolean repeatsLines;
 
     private record Key(long time, String title) {}
 
@@ -48,15 +46,12 @@ final class StoredForms {
                 }
             }
             String line = formulas.declared(MonthSums.unit(names, row));
-            FormCells.Line before = forms.computeIfAbsent(
-                            new Key(times[row], MonthSums.unit(titles, row)), any -> new HashMap<>())
-                    .putIfAbsent(line, new FormCells.Line(block.rowNumbers()[row], figures));
-            repeatsLines |= before != null && !figures.isEmpty();
+            forms.computeIfAbsent(new Key(times[row], MonthSums.unit(titles, row)), any -> new HashMap<>())
+                    .merge(line, new FormCells.Line(block.rowNumbers()[row], figures), FormCells.Line::and);
         }
     }
 
-    List<FormCells> result(boolean hasAllRows) {
-        Set<String> declared = Set.copyOf(formulas.lines());
+    List<FormCells> result(long rejected) {
         List<FormCells> all = new ArrayList<>();
         forms.forEach((key, lines) -> all.add(new FormCells(
                 Optional.of(key.time())
@@ -64,11 +59,7 @@ final class StoredForms {
                         .map(Micros::time)
                         .map(YearMonth::from),
                 lines,
-                hasAllRows
-                        && !repeatsLines
-                        && lines.entrySet().stream()
-                                .allMatch(line -> declared.contains(line.getKey())
-                                        || line.getValue().figures().isEmpty()))));
+                rejected)));
         return all;
     }
 }

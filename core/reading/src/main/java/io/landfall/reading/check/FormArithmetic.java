@@ -1,91 +1,211 @@
 package io.landfall.reading.check;
 
 import io.landfall.contract.internal.summary.FormFormula;
+import io.landfall.contract.internal.summary.FormFormula.Cell;
 import io.landfall.contract.internal.summary.FormFormula.Over;
 import io.landfall.contract.internal.total.FormFormulas;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Compares the cells of a form with what its formulas give. Each figure may be rounded, so it may be off by half a unit of its last
- * digit. A cell agrees if these errors, passed through the formula, explain the difference.
+ * digit. A cell agrees if these errors, passed through the formula, explain the difference. A total may also include lines that the
+ * contract does not declare, but then the same ones in all columns.
  */
 public final class FormArithmetic {
     private static final double RELATIVE_NOISE = 1e-12;
 
+    /** A total may include any choice of so many new lines. Of more, it includes all or none. */
+    private static final int MAX_CHOSEN_LINES = 6;
+
     private final FormFormulas formulas;
     private final FormCells form;
+    private final List<String> newLines;
 
-    /** One cell against one formula. {@code written} is empty for an empty cell. */
+    /** Whether more rows are rejected than declared lines are absent, so that a total may include an unknown one. */
+    private final boolean hasRejectedNewLines;
+
+    /**
+     * One cell against one formula.
+     *
+     * @param written empty for an empty cell
+     * @param tolerance the difference that rounding explains
+     * @param isCertain false if a rejected or repeated line may explain a difference
+     */
     public record Result(
             FormFormula formula,
-            String line,
-            String column,
+            Cell cell,
             Optional<BigDecimal> written,
             BigDecimal expected,
-            boolean agrees) {
+            double tolerance,
+            boolean isCertain) {
+        public boolean agrees() {
+            return written.orElse(BigDecimal.ZERO).subtract(expected).abs().doubleValue() <= tolerance;
+        }
+
         /** Whether its formula reads the cell of another result. */
         boolean reads(Result other) {
-            return formula.over() == Over.LINES
-                    ? column.equals(other.column) && formula.inputs().containsValue(other.line)
-                    : line.equals(other.line) && formula.inputs().containsValue(other.column);
+            return formula.reads(cell).contains(other.cell);
         }
     }
 
     public FormArithmetic(FormFormulas formulas, FormCells form) {
         this.formulas = formulas;
         this.form = form;
+        Set<String> declared = Set.copyOf(formulas.lines());
+        this.newLines = form.lines().entrySet().stream()
+                .filter(line -> !declared.contains(line.getKey()) && hasFigures(line.getValue()))
+                .sorted(Comparator.comparing(line -> line.getValue().rows().get(0)))
+                .map(Map.Entry::getKey)
+                .toList();
+        this.hasRejectedNewLines = form.rejected()
+                > declared.stream().mapToInt(line -> absentRows(form, line)).sum();
+    }
+
+    /** A form that is read as one table may store the line "1, 2, 3, 4" that numbers the columns of a later section. */
+    private static boolean hasFigures(FormCells.Line line) {
+        double[] figures = line.figures().values().stream()
+                .mapToDouble(BigDecimal::doubleValue)
+                .sorted()
+                .toArray();
+        boolean isNumbering = figures.length > 2
+                && figures[0] >= 1
+                && figures[0] <= figures.length
+                && IntStream.range(1, figures.length).allMatch(at -> figures[at] == figures[0] + at);
+        return figures.length > 0 && !isNumbering;
+    }
+
+    private int absentRows(FormCells filled, String line) {
+        FormCells.Line found = filled.lines().get(line);
+        return Math.max(
+                0, formulas.rowsOf(line) - (found == null ? 0 : found.rows().size()));
+    }
+
+    /** False for a cell that is repeated, or may be in a rejected row. Any other absent cell is 0. */
+    private boolean isKnown(FormCells filled, Cell cell) {
+        FormCells.Line line = filled.lines().get(cell.line());
+        if (line != null && line.figures().containsKey(cell.column())) {
+            return !line.repeated().contains(cell.column());
+        }
+        return filled.rejected() == 0 || absentRows(filled, cell.line()) == 0;
     }
 
     /** The cells that follow from others of the same form. One whose inputs are all empty has no result. */
     public List<Result> withinForm() {
-        List<Result> results = new ArrayList<>();
         List<String> columns = formulas.columns();
-        Map<FormFormula, List<Map.Entry<String, String>>> cells = new LinkedHashMap<>();
-        for (String line : formulas.lines()) {
+        Map<FormFormula, List<Cell>> cells = new LinkedHashMap<>();
+        for (String line :
+                Stream.concat(formulas.lines().stream(), newLines.stream()).toList()) {
             // Forms differ in how a column such as "% of plan" compares two ratios.
             boolean isRatio = formulas.rules().neverAdds(line);
             for (String column : columns) {
                 formulas.at(line, column).stream()
-                        .filter(formula -> !isRatio || formula.over() == Over.LINES)
+                        .filter(formula -> !isRatio || formula.over() != Over.COLUMNS)
                         .forEach(formula -> cells.computeIfAbsent(formula, any -> new ArrayList<>())
-                                .add(Map.entry(line, column)));
+                                .add(new Cell(line, column)));
             }
         }
+        List<Result> results = new ArrayList<>();
         cells.forEach((formula, own) -> {
-            int digits = usualDigits(own.stream().flatMap(cell -> form.at(cell.getKey(), cell.getValue()).stream()));
-            own.forEach(cell ->
-                    compare(formula, cell.getKey(), cell.getValue(), digits).ifPresent(results::add));
+            int digits = usualDigits(own.stream().flatMap(cell -> form.at(cell).stream()));
+            List<Result> declared = own.stream()
+                    .flatMap(cell -> compare(formula, cell, digits).stream())
+                    .toList();
+            results.addAll(mayIncludeNewLines(formula) ? withNewLines(declared, digits) : declared);
         });
         return results;
     }
 
-    private Optional<Result> compare(FormFormula formula, String line, String column, int digits) {
+    private static boolean mayIncludeNewLines(FormFormula formula) {
+        return formula.over() == Over.LINES && !formula.isRatio();
+    }
+
+    /** The cells of one total, with the choice of new lines under which the fewest differ. */
+    private List<Result> withNewLines(List<Result> declared, int digits) {
+        List<String> candidates = newLines.stream()
+                .filter(line -> declared.stream()
+                        .anyMatch(
+                                result -> form.at(line, result.cell().column()).isPresent()))
+                .toList();
+        List<Result> best = declared;
+        for (List<String> chosen : choices(candidates)) {
+            List<Result> results = declared.stream()
+                    .map(result -> plus(result, chosen, digits))
+                    .toList();
+            if (differing(results).size() < differing(best).size()) {
+                best = results;
+            }
+        }
+        return best;
+    }
+
+    private static List<List<String>> choices(List<String> lines) {
+        if (lines.size() > MAX_CHOSEN_LINES) {
+            return List.of(lines);
+        }
+        return IntStream.range(1, 1 << lines.size())
+                .mapToObj(bits -> IntStream.range(0, lines.size())
+                        .filter(at -> ((bits >> at) & 1) == 1)
+                        .mapToObj(lines::get)
+                        .toList())
+                .toList();
+    }
+
+    private Result plus(Result result, List<String> lines, int digits) {
+        List<Cell> cells = lines.stream()
+                .map(line -> new Cell(line, result.cell().column()))
+                .toList();
+        List<BigDecimal> parts =
+                cells.stream().flatMap(cell -> form.at(cell).stream()).toList();
+        return new Result(
+                result.formula(),
+                result.cell(),
+                result.written(),
+                result.expected().add(sum(parts)),
+                result.tolerance()
+                        + parts.stream()
+                                .mapToDouble(part -> error(part, digits))
+                                .sum(),
+                result.isCertain() && cells.stream().allMatch(cell -> isKnown(form, cell)));
+    }
+
+    static List<Result> differing(List<Result> results) {
+        return results.stream().filter(result -> !result.agrees()).toList();
+    }
+
+    private Optional<Result> compare(FormFormula formula, Cell cell, int digits) {
         Map<String, BigDecimal> inputs = new HashMap<>();
         for (String input : formula.inputs().values()) {
-            (formula.over() == Over.LINES ? form.at(input, column) : form.at(line, input))
-                    .ifPresent(value -> inputs.put(input, value));
+            form.at(formula.cell(input, cell)).ifPresent(value -> inputs.put(input, value));
         }
-        Optional<BigDecimal> written = form.at(line, column);
-        if (inputs.isEmpty() || (written.isEmpty() && !formulas.adds(line, column))) {
+        Optional<BigDecimal> written = form.at(cell);
+        if (inputs.isEmpty() || (written.isEmpty() && !formulas.adds(cell.line(), cell.column()))) {
             return Optional.empty();
         }
+        boolean isCertain = isKnown(form, cell)
+                && formula.reads(cell).stream().allMatch(input -> isKnown(form, input))
+                && !(hasRejectedNewLines && mayIncludeNewLines(formula));
         return formula.value(inputs).map(expected -> {
             BigDecimal own = written.orElse(BigDecimal.ZERO);
-            double excess = own.subtract(expected).abs().doubleValue() - error(own, digits);
+            double error = error(own, digits);
+            // The spread takes long, and most cells agree without it.
+            boolean isClose = own.subtract(expected).abs().doubleValue() <= error;
             return new Result(
                     formula,
-                    line,
-                    column,
+                    cell,
                     written,
                     expected,
-                    excess <= 0 || excess <= spread(formula, inputs, expected));
+                    isClose ? error : error + spread(formula, inputs, expected),
+                    isCertain);
         });
     }
 
@@ -122,37 +242,44 @@ public final class FormArithmetic {
      * @param areAll whether they reach the start of the year
      */
     List<Result> yearToDate(FormFormula formula, List<FormCells> earlier, boolean areAll) {
-        List<Result> results = new ArrayList<>();
-        for (String line : formulas.lines()) {
-            Optional<BigDecimal> written = form.at(line, formula.target());
-            List<BigDecimal> continued = Stream.concat(
-                            form.at(line, formula.monthly()).stream(),
-                            earlier.stream().limit(1).flatMap(before -> before.at(line, formula.target()).stream()))
-                    .toList();
-            List<BigDecimal> periods = Stream.concat(Stream.of(form), earlier.stream())
-                    .flatMap(each -> each.at(line, formula.monthly()).stream())
-                    .toList();
-            // Some lines are only reported for the year to date.
-            if (!periods.isEmpty()
-                    && formulas.rules().form().orElseThrow().ruleOf(line).equals("sum")) {
-                BigDecimal own = written.orElse(BigDecimal.ZERO);
-                results.add(new Result(
-                        formula,
-                        line,
-                        formula.target(),
-                        written,
-                        sum(continued),
-                        isSum(own, continued) || (areAll && isSum(own, periods))));
-            }
-        }
-        return results;
+        // A new line that the form before lacks may have had another name there.
+        Stream<String> continuing = newLines.stream()
+                .filter(line -> earlier.isEmpty() || earlier.get(0).lines().containsKey(line));
+        return Stream.concat(formulas.lines().stream(), continuing)
+                .filter(line -> formulas.has(line, formula.target())
+                        && formulas.rules().form().orElseThrow().ruleOf(line).equals("sum"))
+                .flatMap(line -> yearToDate(formula, line, earlier, areAll).stream())
+                .toList();
     }
 
-    private static boolean isSum(BigDecimal total, List<BigDecimal> parts) {
-        List<BigDecimal> all = Stream.concat(Stream.of(total), parts.stream()).toList();
+    private Optional<Result> yearToDate(FormFormula formula, String line, List<FormCells> earlier, boolean areAll) {
+        Cell total = new Cell(line, formula.target());
+        Cell monthly = new Cell(line, formula.monthly());
+        List<BigDecimal> periods = Stream.concat(Stream.of(form), earlier.stream())
+                .flatMap(each -> each.at(monthly).stream())
+                .toList();
+        if (periods.isEmpty()) {
+            return Optional.empty(); // some lines are only reported for the year to date
+        }
+        List<FormCells> before = earlier.stream().limit(1).toList();
+        List<BigDecimal> continued = Stream.concat(
+                        form.at(monthly).stream(), before.stream().flatMap(each -> each.at(total).stream()))
+                .toList();
+        boolean isCertain = isKnown(form, total)
+                && isKnown(form, monthly)
+                && before.stream().allMatch(each -> isKnown(each, total));
+        Result ofAll = asSum(formula, total, periods, isCertain);
+        return Optional.of(areAll && ofAll.agrees() ? ofAll : asSum(formula, total, continued, isCertain));
+    }
+
+    private Result asSum(FormFormula formula, Cell total, List<BigDecimal> parts, boolean isCertain) {
+        Optional<BigDecimal> written = form.at(total);
+        List<BigDecimal> all = Stream.concat(Stream.of(written.orElse(BigDecimal.ZERO)), parts.stream())
+                .toList();
         int digits = usualDigits(all.stream());
-        return total.subtract(sum(parts)).abs().doubleValue()
-                <= all.stream().mapToDouble(figure -> error(figure, digits)).sum();
+        double tolerance =
+                all.stream().mapToDouble(figure -> error(figure, digits)).sum();
+        return new Result(formula, total, written, sum(parts), tolerance, isCertain);
     }
 
     private static BigDecimal sum(List<BigDecimal> parts) {

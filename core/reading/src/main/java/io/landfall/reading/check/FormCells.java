@@ -1,35 +1,61 @@
 package io.landfall.reading.check;
 
+import io.landfall.contract.internal.summary.FormFormula.Cell;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * The figures of one filled form.
+ * The figures of one filled form, with all its sections.
  *
  * @param month the last one of its period
- * @param lines by their declared names
- * @param isWhole false if lines are rejected, new or repeated, so that a difference proves nothing
+ * @param lines by their declared names; a new line by its own
+ * @param rejected how many rows of its file are rejected
  */
-public record FormCells(Optional<YearMonth> month, Map<String, Line> lines, boolean isWhole) {
+public record FormCells(Optional<YearMonth> month, Map<String, Line> lines, long rejected) {
     /** Binary fractions are noise behind so many digits. */
     private static final MathContext DIGITS = new MathContext(14);
 
     /**
      * One line.
      *
-     * @param row its number among the rows of the file, from 1
+     * @param rows its numbers among the rows of the file, from 1; several sections may have it
      * @param figures by column, without empty cells
+     * @param repeated the columns in which it has several figures
      */
-    public record Line(long row, Map<String, BigDecimal> figures) {}
+    public record Line(List<Long> rows, Map<String, BigDecimal> figures, Set<String> repeated) {
+        public Line(long row, Map<String, BigDecimal> figures) {
+            this(List.of(row), figures, Set.of());
+        }
+
+        /** With a later row of the same name. Of two figures it keeps the first. */
+        public Line and(Line next) {
+            List<Long> all = new ArrayList<>(rows);
+            all.addAll(figures.isEmpty() ? 0 : all.size(), next.rows);
+            Map<String, BigDecimal> both = new HashMap<>(next.figures);
+            both.putAll(figures);
+            Set<String> twice = new HashSet<>(repeated);
+            next.figures.keySet().stream().filter(figures::containsKey).forEach(twice::add);
+            return new Line(all, both, twice);
+        }
+    }
 
     /** A figure without trailing zeros; empty for an empty cell. */
     public Optional<BigDecimal> at(String line, String column) {
         return Optional.ofNullable(lines.get(line))
                 .map(known -> known.figures().get(column))
                 .map(figure -> figure.round(DIGITS).stripTrailingZeros());
+    }
+
+    public Optional<BigDecimal> at(Cell cell) {
+        return at(cell.line(), cell.column());
     }
 
     /** The same with 0 for an empty cell. */

@@ -1,8 +1,11 @@
 package io.landfall.reading.check;
 
+import static io.landfall.reading.check.FormArithmetic.differing;
+
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FormFormula;
+import io.landfall.contract.internal.summary.FormFormula.Cell;
 import io.landfall.contract.internal.summary.FormFormula.Over;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.message.Message;
@@ -54,7 +57,7 @@ public final class FormChecks {
         List<Check> checks = new ArrayList<>();
         for (FormCells form : own) {
             List<Result> within = new FormArithmetic(formulas, form).withinForm();
-            checks.add(judge(Kind.FORM_ARITHMETIC, form, within, form.isWhole()));
+            checks.add(judge(Kind.FORM_ARITHMETIC, form, within));
             checks.addAll(yearToDate(form, differing(within), byMonth));
         }
         return Check.combined(checks).stream()
@@ -67,7 +70,6 @@ public final class FormChecks {
         int step = formulas.rules().form().orElseThrow().months();
         List<Check> checks = new ArrayList<>();
         List<Result> results = new ArrayList<>();
-        boolean areWhole = form.isWhole();
         for (FormFormula formula : formulas.all().stream()
                 .filter(each -> each.over() == Over.PERIODS)
                 .toList()) {
@@ -89,43 +91,40 @@ public final class FormChecks {
             } else {
                 results.addAll(
                         new FormArithmetic(formulas, form).yearToDate(formula, earlier, earlier.size() == needed));
-                areWhole &= earlier.isEmpty() || earlier.get(0).isWhole();
             }
         }
         List<Result> differing = differing(results);
-        boolean isExplained = areWhole
-                && !differing.isEmpty()
-                && differing.stream().allMatch(result -> wrong.stream().anyMatch(result::reads));
+        boolean isExplained = !differing.isEmpty()
+                && differing.stream()
+                        .allMatch(result -> result.isCertain() && wrong.stream().anyMatch(result::reads));
         checks.add(
                 isExplained
                         ? new Check(Kind.YEAR_TO_DATE, State.NOT_CHECKED, Message.of("arithmetic.wrong-input"))
-                        : judge(Kind.YEAR_TO_DATE, form, results, areWhole));
+                        : judge(Kind.YEAR_TO_DATE, form, results));
         return checks;
     }
 
-    private static List<Result> differing(List<Result> results) {
-        return results.stream().filter(result -> !result.agrees()).toList();
-    }
-
-    private Check judge(Kind kind, FormCells form, List<Result> results, boolean areWhole) {
+    private Check judge(Kind kind, FormCells form, List<Result> results) {
         List<Result> differing = differing(results);
         if (differing.isEmpty()) {
             return new Check(kind, results.isEmpty() ? State.NOT_APPLICABLE : State.HOLDS);
         }
-        if (!areWhole) {
-            return new Check(kind, State.NOT_CHECKED, Message.of("arithmetic.incomplete"));
-        }
-        // A form may cross out single cells, but not a whole line of totals.
-        List<String> columns = formulas.columns();
         List<Result> wrong = differing.stream()
-                .filter(result -> result.written().isPresent()
-                        || columns.stream()
-                                .allMatch(
-                                        column -> form.at(result.line(), column).isEmpty()))
+                .filter(result -> result.isCertain() && !isCrossedOut(form, result.cell()))
                 .toList();
-        return wrong.isEmpty()
+        if (!wrong.isEmpty()) {
+            return new Check(kind, State.FAILS, inWords(form, wrong));
+        }
+        return differing.stream().allMatch(Result::isCertain)
                 ? new Check(kind, State.NOT_CHECKED, inWords(form, differing.get(0)))
-                : new Check(kind, State.FAILS, inWords(form, wrong));
+                : new Check(kind, State.NOT_CHECKED, Message.of("arithmetic.incomplete"));
+    }
+
+    /** A form may cross out single cells, but not a whole line of totals. */
+    private boolean isCrossedOut(FormCells form, Cell cell) {
+        return form.at(cell).isEmpty()
+                && formulas.columnsBeside(cell.column()).stream()
+                        .anyMatch(column -> form.at(cell.line(), column).isPresent());
     }
 
     /** Cells that read a wrong one are only counted. So are the further lines of a year to date, which mostly have one cause. */
@@ -133,7 +132,7 @@ public final class FormChecks {
         Set<String> columns = new HashSet<>();
         List<Result> causes = wrong.stream()
                 .filter(result -> result.formula().over() == Over.PERIODS
-                        ? columns.add(result.column())
+                        ? columns.add(result.cell().column())
                         : wrong.stream().noneMatch(result::reads))
                 .limit(MAX_CELLS)
                 .toList();
@@ -147,11 +146,11 @@ public final class FormChecks {
 
     private Message inWords(FormCells form, Result result) {
         Message cell = cell(form, result);
-        BigDecimal expected = shown(result.expected(), result.column());
+        BigDecimal expected = shown(result.expected(), result.cell().column());
         if (result.written().isEmpty()) {
             return Message.of("arithmetic.blank").with("cell", cell).with("expected", expected);
         }
-        BigDecimal written = shown(result.written().get(), result.column());
+        BigDecimal written = shown(result.written().get(), result.cell().column());
         if (result.formula().over() == Over.PERIODS) {
             return Message.of("arithmetic.year")
                     .with("cell", cell)
@@ -176,10 +175,12 @@ public final class FormChecks {
     }
 
     private Message cell(FormCells form, Result result) {
-        String line = UntrustedText.line(result.line(), MAX_NAME_LENGTH);
-        String column = UntrustedText.line(formulas.title(result.column()), MAX_NAME_LENGTH);
-        return Optional.ofNullable(form.lines().get(result.line()))
-                .flatMap(known -> address(known.row(), result.column()))
+        String line = UntrustedText.line(result.cell().line(), MAX_NAME_LENGTH);
+        String column = UntrustedText.line(formulas.title(result.cell().column()), MAX_NAME_LENGTH);
+        return Optional.ofNullable(form.lines().get(result.cell().line())).stream()
+                .flatMap(known -> known.rows().stream())
+                .flatMap(row -> address(row, result.cell().column()).stream())
+                .findFirst()
                 .map(address -> Message.of("arithmetic.cell")
                         .with("address", address)
                         .with("line", line)
@@ -188,7 +189,7 @@ public final class FormChecks {
                         () -> Message.of("arithmetic.place").with("line", line).with("column", column));
     }
 
-    /** Such as D7, or May!D7 among several sheets; empty unless each row is one line of the file. */
+    /** Such as D7, or May!D7 among several sheets; empty unless each row is one line of the file, and its table has the column. */
     private Optional<String> address(long row, String column) {
         int index = readWith.columns().stream().map(Column::name).toList().indexOf(column);
         long rest = row - 1;
@@ -204,11 +205,15 @@ public final class FormChecks {
                     .toList()
                     .indexOf(index);
             if (rest >= 0 && rest < lines.size() && field >= 0) {
-                String sheet = tables.size() == 1 ? "" : table.syntax().sheet();
+                String sheet = namesSheets() ? table.syntax().sheet() : "";
                 return Optional.of((sheet.isEmpty() ? "" : sheet + "!") + Sheet.letters(field) + lines.get((int) rest));
             }
             rest -= lines.size();
         }
         return Optional.empty();
+    }
+
+    private boolean namesSheets() {
+        return tables.stream().map(table -> table.syntax().sheet()).distinct().count() > 1;
     }
 }

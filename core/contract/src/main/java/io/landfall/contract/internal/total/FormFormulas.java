@@ -1,11 +1,15 @@
 package io.landfall.contract.internal.total;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.summary.FormFormula;
+import io.landfall.contract.internal.summary.FormFormula.Cell;
 import io.landfall.contract.internal.summary.FormFormula.Over;
+import io.landfall.contract.internal.summary.FormSection;
+import io.landfall.contract.internal.summary.FormSections;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -18,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Applies the formulas of a fixed form to its grid of lines and columns. A ratio is never added: the margin of four branches is
@@ -32,6 +37,10 @@ public final class FormFormulas {
     private final List<String> measures;
     private final Map<String, String> lines;
     private final Set<String> unsummed;
+    private final FormSections sections;
+
+    /** The sections of each declared line; none in a form that is one table. */
+    private final Map<String, List<FormSection>> sectionsOfLine = new HashMap<>();
 
     /** Applies the given formulas instead of those of the contract. */
     public FormFormulas(DatasetContract contract, List<FormFormula> all) {
@@ -42,6 +51,13 @@ public final class FormFormulas {
                 .flatMap(form -> form.named().stream())
                 .collect(Collectors.toMap(FixedForm::key, line -> line, (one, other) -> one, LinkedHashMap::new));
         this.unsummed = lines.values().stream().filter(rules::neverAdds).collect(Collectors.toSet());
+        this.sections = contract.get(ContractKeys.FORM_SECTIONS);
+        for (FormSection section : sections.all()) {
+            section.lines()
+                    .forEach(line -> sectionsOfLine
+                            .computeIfAbsent(declared(line), any -> new ArrayList<>())
+                            .add(section));
+        }
     }
 
     /** Parses the formulas of a contract, so keep the result. */
@@ -87,11 +103,32 @@ public final class FormFormulas {
         return lines.getOrDefault(FixedForm.key(line), line);
     }
 
+    /** How many rows a declared line has in a filled form: one in each of its sections. */
+    public int rowsOf(String line) {
+        return Math.max(1, sectionsOfLine.getOrDefault(line, List.of()).size());
+    }
+
+    /** {@link FormSections#has} for a line in its declared spelling, which is much faster. */
+    public boolean has(String line, String column) {
+        List<FormSection> own = sectionsOfLine.get(line);
+        return own == null
+                || own.stream().anyMatch(section -> section.hasColumn(column))
+                || sections.ofColumn(column).isEmpty();
+    }
+
+    /** The {@link #columns} in the section of a column. */
+    public List<String> columnsBeside(String column) {
+        Optional<FormSection> section = sections.ofColumn(column);
+        return columns().stream()
+                .filter(other -> section.isEmpty() || section.get().hasColumn(other))
+                .toList();
+    }
+
     /** The columns that have totals, plain or calculated, in the contract's order. */
     public List<String> columns() {
         return numbers(rules.contract()).stream()
-                .filter(column -> measures.contains(column)
-                        || !formulasFor(Over.COLUMNS, column).isEmpty())
+                .filter(column ->
+                        measures.contains(column) || !inputsOfFormulas(column).isEmpty())
                 .toList();
     }
 
@@ -100,28 +137,49 @@ public final class FormFormulas {
         Set<String> found = new HashSet<>(Set.of(column));
         for (int depth = 0; depth < MAX_DEPTH; depth++) {
             for (String known : List.copyOf(found)) {
-                formulasFor(Over.COLUMNS, known)
-                        .forEach(formula -> found.addAll(formula.inputs().values()));
+                found.addAll(inputsOfFormulas(known));
             }
         }
         return measures.stream().filter(found::contains).toList();
     }
 
-    private List<FormFormula> formulasFor(Over over, String target) {
+    /** The columns that the formulas of a column, or of single cells in it, read. */
+    private List<String> inputsOfFormulas(String column) {
+        Cell any = new Cell("", column);
+        return all.stream()
+                .filter(formula -> formula.over() == Over.COLUMNS || formula.over() == Over.CELLS)
+                .filter(formula -> formula.cell(formula.target(), any).column().equals(column))
+                .flatMap(formula -> formula.reads(any).stream())
+                .map(Cell::column)
+                .toList();
+    }
+
+    /** Those for which the form has all cells: the lines of one section are not in the columns of another. */
+    private List<FormFormula> formulasFor(Over over, String target, Cell cell) {
         return all.stream()
                 .filter(formula -> formula.over() == over && formula.target().equals(target))
+                .filter(formula -> has(cell.line(), cell.column())
+                        && formula.reads(cell).stream().allMatch(input -> has(input.line(), input.column())))
+                .toList();
+    }
+
+    /** The formulas that apply to a cell: those that name it, and then those of its line or column. */
+    public List<FormFormula> at(String line, String column) {
+        Cell cell = new Cell(line, column);
+        return Stream.concat(formulasFor(Over.CELLS, cell.name(), cell).stream(), ofLineOrColumn(cell).stream())
                 .toList();
     }
 
     /**
-     * The formulas that apply to a cell. Those of its line win, except in a column of ratios. In a line of ratios such as "Margin", a
-     * column such as "plan - fact" applies, but one that adds, such as "shop A + shop B", never does.
+     * Those of its line win, except in a column of ratios. In a line of ratios such as "Margin", a column such as "plan - fact" applies,
+     * but one that adds, such as "shop A + shop B", never does.
      */
-    public List<FormFormula> at(String line, String column) {
+    private List<FormFormula> ofLineOrColumn(Cell cell) {
+        String column = cell.column();
         boolean isAmount = measures.contains(column) && rules.measure(column).summary() != Measure.Summary.MEAN;
-        List<FormFormula> down = isAmount ? formulasFor(Over.LINES, line) : List.of();
-        List<FormFormula> across = formulasFor(Over.COLUMNS, column);
-        if (unsummed.contains(line)) {
+        List<FormFormula> down = isAmount ? formulasFor(Over.LINES, cell.line(), cell) : List.of();
+        List<FormFormula> across = formulasFor(Over.COLUMNS, column, cell);
+        if (unsummed.contains(cell.line())) {
             List<FormFormula> comparing =
                     across.stream().filter(formula -> !formula.isSum()).toList();
             return comparing.isEmpty() ? down : comparing;
@@ -131,7 +189,7 @@ public final class FormFormulas {
 
     /** Whether the cells of a declared line and a column are added across forms. */
     public boolean adds(String line, String column) {
-        return measures.contains(column) && !unsummed.contains(line);
+        return measures.contains(column) && !unsummed.contains(line) && has(line, column);
     }
 
     /** Whether a total comes from a formula. */
@@ -153,7 +211,7 @@ public final class FormFormulas {
     private Optional<BigDecimal> total(
             String line, String column, BiFunction<String, String, Optional<BigDecimal>> plain, int depth) {
         if (adds(line, column) || at(line, column).isEmpty()) {
-            return measures.contains(column) ? plain.apply(line, column) : Optional.empty();
+            return measures.contains(column) && has(line, column) ? plain.apply(line, column) : Optional.empty();
         }
         if (depth == MAX_DEPTH) {
             return Optional.empty();
@@ -161,10 +219,9 @@ public final class FormFormulas {
         FormFormula formula = at(line, column).get(0);
         Map<String, BigDecimal> values = new HashMap<>();
         for (String input : formula.inputs().values()) {
-            String itsLine = formula.over() == Over.LINES ? input : line;
-            String itsColumn = formula.over() == Over.LINES ? column : input;
-            total(itsLine, itsColumn, plain, depth + 1).ifPresent(value -> values.put(input, value));
-            if (!values.containsKey(input) && !adds(itsLine, itsColumn)) {
+            Cell cell = formula.cell(input, new Cell(line, column));
+            total(cell.line(), cell.column(), plain, depth + 1).ifPresent(value -> values.put(input, value));
+            if (!values.containsKey(input) && !adds(cell.line(), cell.column())) {
                 return Optional.empty(); // unknown, whereas an amount that no one has filled in is 0
             }
         }
