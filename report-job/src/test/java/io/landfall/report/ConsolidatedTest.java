@@ -51,6 +51,7 @@ class ConsolidatedTest {
             All|=B3+B4|=C3+C4
             Share|=B3/B5*100|=C3/C5*100
             """;
+    private static final int NOTES = 3;
     private static final String UPLOAD = "0123456789abcdef";
 
     @TempDir
@@ -83,6 +84,9 @@ class ConsolidatedTest {
                         "Rice|140|130",
                         "All|200=B3+B4|200=C3+C4",
                         "Share|30=B3/B5*100|35=C3/C5*100")
+                .hasSize(7)
+                .endsWith("The figures are incomplete or in doubt: see the sheet «Notes».");
+        assertThat(TestSheets.lines(report, NOTES))
                 .anyMatch(note -> note.contains("South") && note.contains("January 2026"));
         assertThat(TestSheets.lines(report, 1)).contains("Stock of North for Q1 2026||EUR thousands", "Tea|30|40");
     }
@@ -127,7 +131,8 @@ class ConsolidatedTest {
                         "Goods|Sold|Taxed",
                         "all|200|240=B4*1.2",
                         "Salt",
-                        "Tea|60|72=B6*1.2")
+                        "Tea|60|72=B6*1.2");
+        assertThat(TestSheets.lines(report, NOTES))
                 .anyMatch(note -> note.endsWith("stay empty: Salt."))
                 .noneMatch(note -> note.contains("not confirmed"));
         assertThat(TestSheets.lines(report, 2)).contains("South, for Q1 2026, EUR thousands", "Tea|30|36=B6*1.2");
@@ -149,9 +154,12 @@ class ConsolidatedTest {
                 .toList();
         upload(new FormColumns(chosen, List.of(), true).addedTo(saved));
 
-        assertThat(TestSheets.lines(report("board"), 0))
-                .contains("Goods|Sold for Q1 2026|Points|Part|Unknown|Mean", "Tea|60|0.8%|116.7%|0.8|2")
-                .anyMatch(note -> note.startsWith("E4, F4: the total may be a fraction"));
+        byte[] report = report("board");
+
+        assertThat(TestSheets.lines(report, 0))
+                .contains("Goods|Sold for Q1 2026|Points|Part|Unknown|Mean", "Tea|60|0.8%|116.7%|0.8|2");
+        assertThat(TestSheets.lines(report, NOTES))
+                .anyMatch(note -> note.startsWith("Sheet «Consolidated», E4, F4: the total may be a fraction"));
     }
 
     @Test
@@ -162,7 +170,7 @@ class ConsolidatedTest {
             history.commit(sent.with(sent.decision().doubting(Optional.of(doubt))), RowSet.NONE);
         }
 
-        assertThat(String.join(" ", TestSheets.lines(report("consolidated"), 0)))
+        assertThat(String.join(" ", TestSheets.lines(report("consolidated"), NOTES)))
                 .containsOnlyOnce("North2026-01")
                 .containsOnlyOnce("South2026-01");
     }

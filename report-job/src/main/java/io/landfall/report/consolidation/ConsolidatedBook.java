@@ -10,14 +10,18 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellPropertyType;
 import org.apache.poi.ss.usermodel.CellStyle;
@@ -25,10 +29,12 @@ import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.ss.usermodel.Font;
 import org.apache.poi.ss.usermodel.HorizontalAlignment;
+import org.apache.poi.ss.usermodel.PictureData;
 import org.apache.poi.ss.usermodel.PrintSetup;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.ss.usermodel.VerticalAlignment;
+import org.apache.poi.ss.usermodel.Workbook;
 import org.apache.poi.ss.util.CellAddress;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellUtil;
@@ -37,28 +43,35 @@ import org.apache.poi.ss.util.WorkbookUtil;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 
-/** A new workbook whose sheets all have one {@link Design}. Nothing else of the design's file gets into it. */
+/** A new workbook with the sheets of a form for each sender, and a last sheet of notes. Nothing of a file but its {@link Design}s gets into it. */
 final class ConsolidatedBook {
     private static final int UNITS_A_CHARACTER = 256;
     private static final int MAX_NAME_LENGTH = 31;
     private static final int NOTE_POINTS = 9;
     private static final int MAX_LABEL_WIDTH = 60;
     private static final int MAX_ROW_POINTS = 409;
+    private static final int MAX_SHEET_PART = 14;
+    private static final int NOTES_WIDTH = 95;
 
     private final XSSFWorkbook workbook = new XSSFWorkbook();
     private final CellStyle note = workbook.createCellStyle();
-    private final Design design;
+    private final List<Design> designs;
     private final Function<String, Optional<Percent>> scales;
-    private final Styles styles;
-    private final CellRangeAddress area;
+    private final Map<Workbook, Styles> styles = new HashMap<>();
+    private final Map<PictureData, Integer> pictures = new HashMap<>();
+    private final List<String> ofCells = new ArrayList<>();
     private final String language;
+    private final String notesName;
 
-    ConsolidatedBook(Design design, Function<String, Optional<Percent>> scales, String language) {
-        this.design = design;
+    ConsolidatedBook(List<Design> designs, Function<String, Optional<Percent>> scales, String language) {
+        this.designs = designs;
         this.scales = scales;
         this.language = language;
-        this.styles = new Styles(design.sheet().getWorkbook(), workbook);
-        this.area = new CellRangeAddress(0, design.lastRow(), 0, design.lastColumn());
+        this.notesName = Message.of("consolidated.notes").in(language);
+        // Backwards, so that the first design gives the workbook its font.
+        for (int i = designs.size() - 1; i >= 0; i--) {
+            styles.computeIfAbsent(designs.get(i).grid().sheet().getWorkbook(), own -> new Styles(own, workbook));
+        }
         Font small = workbook.createFont();
         small.setFontName(workbook.getFontAt(0).getFontName());
         small.setFontHeightInPoints((short) NOTE_POINTS);
@@ -68,42 +81,75 @@ final class ConsolidatedBook {
     }
 
     /**
-     * Adds a sheet.
+     * Adds the sheets of one form.
      *
      * @param totals by line and by the formula of the column
-     * @param warnings stand between the table and the signatures
-     * @param notes stand below the form
+     * @param isInDoubt whether its figures are incomplete or in doubt; one line above the signatures then points to the notes
      */
     void add(
             String name,
-            Map<CellAddress, String> texts,
+            Function<Design, Map<CellAddress, String>> texts,
             BiFunction<String, String, Value> totals,
-            List<String> warnings,
-            String... notes) {
-        XSSFSheet sheet = workbook.createSheet(unused(name));
-        copyGrid(sheet);
-        setUpPage(sheet);
-        texts.forEach((at, text) -> text(SheetUtil.getCell(sheet, at.getRow(), at.getColumn()), text));
-        // A head that is too long for its column would be cut off in print.
-        sheet.getRow(design.header())
-                .forEach(cell -> CellUtil.setCellStyleProperty(cell, CellPropertyType.WRAP_TEXT, true));
-        List<Message> ofCells = new FigureCells(design, scales, sheet, totals).write();
-        design.figures().keySet().forEach(column -> fit(sheet, column));
-        design.lines().keySet().forEach(row -> sheet.getRow(row).forEach(ConsolidatedBook::fitLabel));
-        List<String> doubts = new ArrayList<>(warnings);
-        ofCells.forEach(text -> doubts.add(text.in(language)));
-        int first = design.signature();
-        if (!doubts.isEmpty() && first <= area.getLastRow()) {
-            sheet.shiftRows(first, area.getLastRow(), doubts.size() + 1, true, false);
+            boolean isInDoubt) {
+        for (int i = 0; i < designs.size(); i++) {
+            Design design = designs.get(i);
+            XSSFSheet sheet = workbook.createSheet(unused(name, designs.size() == 1 ? "" : ending(design, i + 1)));
+            copyGrid(design, sheet);
+            setUpPage(design.grid().sheet(), sheet);
+            texts.apply(design)
+                    .forEach((at, text) -> text(SheetUtil.getCell(sheet, at.getRow(), at.getColumn()), text));
+            List<Message> doubts = new FigureCells(design, scales, sheet, totals).write();
+            doubts.forEach(doubt -> ofCells.add(Message.of("consolidated.on-sheet")
+                    .with("sheet", sheet.getSheetName())
+                    .with("text", doubt)
+                    .in(language)));
+            design.blocks().forEach(block -> fit(sheet, design, block));
+            boolean warns = (isInDoubt || !doubts.isEmpty()) && !design.blocks().isEmpty();
+            IntUnaryOperator moved = warns ? warn(design, sheet) : IntUnaryOperator.identity();
+            sheet.forEach(this::fitHeight);
+            design.grid().pictures().forEach(picture -> picture.moved(moved).draw(sheet, stored(picture.data())));
         }
-        IntStream.range(0, doubts.size()).forEach(i -> note(sheet, first + i, doubts.get(i)));
-        sheet.createRow(sheet.getLastRowNum() + 1);
-        List.of(notes).forEach(text -> note(sheet, sheet.getLastRowNum() + 1, text));
+    }
+
+    private int stored(PictureData picture) {
+        return pictures.computeIfAbsent(
+                picture, any -> workbook.addPicture(picture.getData(), picture.getPictureType()));
+    }
+
+    /** Returns where the rows have moved. */
+    private IntUnaryOperator warn(Design design, Sheet sheet) {
+        int first = design.signature();
+        if (first <= design.lastRow()) {
+            sheet.shiftRows(first, design.lastRow(), 2, true, false);
+        }
+        note(
+                sheet,
+                first,
+                Message.of("consolidated.in-doubt").with("sheet", notesName).in(language));
+        if (design.lastColumn() > 0) {
+            sheet.addMergedRegionUnsafe(new CellRangeAddress(first, first, 0, design.lastColumn()));
+        }
+        return row -> row < first ? row : row + 2;
+    }
+
+    private void addNotes(String title, List<String> notes) {
+        XSSFSheet sheet = workbook.createSheet(notesName);
+        sheet.setColumnWidth(0, NOTES_WIDTH * UNITS_A_CHARACTER);
+        sheet.setDisplayGridlines(false);
+        fitToPage(sheet);
+        Font bold = workbook.createFont();
+        bold.setFontName(workbook.getFontAt(0).getFontName());
+        bold.setBold(true);
+        note(sheet, 0, notesName + ". " + title);
+        CellUtil.setFont(sheet.getRow(0).getCell(0), bold);
+        Stream.concat(notes.stream(), ofCells.stream())
+                .forEach(text -> note(sheet, Math.max(2, sheet.getLastRowNum() + 1), text));
         sheet.forEach(this::fitHeight);
     }
 
-    /** The same sheets give the same bytes. */
-    byte[] finish(String title) throws IOException {
+    /** Adds the sheet with these notes and those on cells. The same sheets give the same bytes. */
+    byte[] finish(String title, List<String> notes) throws IOException {
+        addNotes(title, notes);
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         try (workbook) {
             workbook.getProperties().getCoreProperties().setTitle(title);
@@ -116,62 +162,94 @@ final class ConsolidatedBook {
         return timeless.toByteArray();
     }
 
-    private String unused(String wanted) {
+    private static String ending(Design design, int number) {
+        String name = design.name();
+        return ", " + (name.isEmpty() || name.length() > MAX_SHEET_PART ? Integer.toString(number) : name);
+    }
+
+    /** A long name is cut, and its ending is not. */
+    private String unused(String wanted, String ending) {
         String safe = WorkbookUtil.createSafeSheetName(wanted);
-        String name = safe;
-        for (int number = 2; workbook.getSheet(name) != null; number++) {
-            String ending = " " + number;
-            name = safe.substring(0, Math.min(safe.length(), MAX_NAME_LENGTH - ending.length())) + ending;
+        for (int number = 1; ; number++) {
+            String end = (number == 1 ? "" : " " + number) + ending;
+            String name = WorkbookUtil.createSafeSheetName(safe.substring(
+                                    0, Math.min(safe.length(), MAX_NAME_LENGTH - end.length()))
+                            .stripTrailing()
+                    + end);
+            if (workbook.getSheet(name) == null && !name.equalsIgnoreCase(notesName)) {
+                return name;
+            }
         }
-        return name;
     }
 
     /** Nothing is hidden: a line that one sender hides may have the figures of another. */
-    private void copyGrid(XSSFSheet sheet) {
-        Sheet lent = design.sheet();
+    private void copyGrid(Design design, XSSFSheet sheet) {
+        Grid grid = design.grid();
+        Sheet lent = grid.sheet();
+        Styles own = Objects.requireNonNull(styles.get(lent.getWorkbook()));
+        CellRangeAddress area = new CellRangeAddress(0, design.lastRow(), 0, design.lastColumn());
         for (CellAddress at : area) {
             Cell cell = CellUtil.getRow(at.getRow(), sheet).createCell(at.getColumn());
-            design.cell(at).ifPresent(own -> cell.setCellStyle(styles.like(own.getCellStyle())));
+            grid.cell(at).ifPresent(like -> cell.setCellStyle(own.like(like.getCellStyle())));
         }
-        for (Row row : lent) {
-            if (area.containsRow(row.getRowNum())
-                    && row.getHeight() > 0
-                    && row.getHeight() != lent.getDefaultRowHeight()) {
-                sheet.getRow(row.getRowNum()).setHeight(row.getHeight());
-            }
-        }
+        sheet.forEach(row -> grid.row(row.getRowNum())
+                .map(Row::getHeight)
+                .filter(height -> height > 0 && height != lent.getDefaultRowHeight())
+                .ifPresent(row::setHeight));
         IntStream.rangeClosed(0, area.getLastColumn())
                 .forEach(column ->
                         sheet.setColumnWidth(column, Math.min(lent.getColumnWidth(column), 255 * UNITS_A_CHARACTER)));
-        lent.getMergedRegions().stream()
+        grid.merged().stream()
                 .filter(merged ->
                         area.isInRange(merged.getLastRow(), merged.getLastColumn()) && merged.getNumberOfCells() > 1)
-                .filter(merged -> !coversFigure(merged))
+                .filter(merged -> !coversFigures(design, merged))
                 .forEach(sheet::addMergedRegionUnsafe);
     }
 
     /** One sender may have merged cells that others fill. */
-    private boolean coversFigure(CellRangeAddress merged) {
-        return design.lines().keySet().stream().filter(merged::containsRow).count()
-                        * design.figures().keySet().stream()
-                                .filter(merged::containsColumn)
-                                .count()
+    private static boolean coversFigures(Design design, CellRangeAddress merged) {
+        return design.blocks().stream()
+                        .flatMap(Design.Block::cells)
+                        .filter(merged::isInRange)
+                        .count()
                 > 1;
     }
 
-    private void setUpPage(XSSFSheet sheet) {
-        sheet.setDisplayGridlines(design.sheet().isDisplayGridlines());
-        sheet.getPrintSetup().setLandscape(design.sheet().getPrintSetup().getLandscape());
+    private static void setUpPage(Sheet lent, XSSFSheet sheet) {
+        sheet.setDisplayGridlines(lent.isDisplayGridlines());
+        sheet.getPrintSetup().setLandscape(lent.getPrintSetup().getLandscape());
+        sheet.setRepeatingRows(lent.getRepeatingRows());
+        fitToPage(sheet);
+        if (lent.getFitToPage()) {
+            sheet.getPrintSetup().setFitHeight(lent.getPrintSetup().getFitHeight());
+        }
+    }
+
+    private static void fitToPage(XSSFSheet sheet) {
         sheet.getPrintSetup().setPaperSize(PrintSetup.A4_PAPERSIZE);
         sheet.setFitToPage(true);
         sheet.getPrintSetup().setFitHeight((short) 0);
-        sheet.setRepeatingRows(design.sheet().getRepeatingRows());
+    }
+
+    private void fit(Sheet sheet, Design design, Design.Block block) {
+        if (block.hasHead()) {
+            // A head that is too long for its column would be cut off in print.
+            sheet.getRow(block.header())
+                    .forEach(cell -> CellUtil.setCellStyleProperty(cell, CellPropertyType.WRAP_TEXT, true));
+        }
+        List<Row> rows = IntStream.rangeClosed(
+                        block.header(),
+                        design.isUploaded() ? design.lastRow() : block.lines().lastKey())
+                .<Row>mapToObj(sheet::getRow)
+                .toList();
+        block.figures().keySet().forEach(column -> fit(rows, column));
+        block.lines().keySet().forEach(row -> sheet.getRow(row).forEach(ConsolidatedBook::fitLabel));
     }
 
     /** Gives a format to figures without one, and widens the column, since totals are longer than one sender's figures. */
-    private void fit(Sheet sheet, int column) {
+    private void fit(List<Row> rows, int column) {
         List<Cell> numbers = new ArrayList<>();
-        for (Row row : sheet) {
+        for (Row row : rows) {
             Cell cell = row.getCell(column);
             if (Calculation.type(cell) == CellType.NUMERIC) {
                 numbers.add(cell);
@@ -274,7 +352,6 @@ final class ConsolidatedBook {
         Row row = sheet.createRow(index);
         row.createCell(0).setCellStyle(note);
         text(row.getCell(0), text);
-        sheet.addMergedRegionUnsafe(new CellRangeAddress(row.getRowNum(), row.getRowNum(), 0, area.getLastColumn()));
     }
 
     /** It stays a text also when a person edits its cell. */

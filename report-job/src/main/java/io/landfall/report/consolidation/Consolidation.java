@@ -1,5 +1,6 @@
 package io.landfall.report.consolidation;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.FormFolder;
@@ -18,15 +19,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.poi.ss.util.CellAddress;
 
 /**
- * The report of a fixed form: a sheet of all senders and one of each, in the layout of a sender's own file or of an uploaded
+ * The report of a fixed form: its sheets for all senders and for each, in the layout of a sender's own file or of an uploaded
  * {@link EmptyWorkbook}. docs/reference/reports/consolidated.md has the rules.
  */
 public final class Consolidation {
@@ -37,8 +40,9 @@ public final class Consolidation {
     private final DatasetContract contract;
     private final FixedForm form;
     private final Optional<Days> days;
-    private final List<SentForm> sent;
+    private final List<SentBook> sent;
     private final List<Message> gaps = new ArrayList<>();
+    private final List<Message> hints = new ArrayList<>();
 
     /**
      * Reads the files that may lend their layout.
@@ -76,17 +80,16 @@ public final class Consolidation {
         Optional<Path> template = source.form().workbook(source.language());
         if (template.isPresent()) {
             Design design = uploaded(template.get());
-            FormTotals totals =
-                    new FormTotals(design.figures().values(), contract, queries.datasets(), queries.figures());
-            return fill(title, withTrueHeads(design, totals), totals);
+            FormTotals totals = new FormTotals(
+                    design.blocks().get(0).figures().values(), contract, queries.datasets(), queries.figures());
+            return fill(title, List.of(withTrueHeads(design, totals)), totals);
         }
         Map<String, String> figures = FormColumns.totalsOf(contract);
         FormTotals totals = new FormTotals(figures.values(), contract, List.of(), queries.figures());
-        figures.values().removeIf(totals::isEmpty);
-        if (figures.isEmpty()) {
+        if (figures.values().stream().allMatch(totals::isEmpty)) {
             throw new ReportRefusedException(Message.of("consolidated.no-figures"));
         }
-        return fill(title, lent(figures, totals), totals);
+        return fill(title, lent(FilledSection.of(contract, figures, totals), totals), totals);
     }
 
     private Design uploaded(Path template) throws IOException {
@@ -107,67 +110,70 @@ public final class Consolidation {
         return empty.design(chosen, form.months() == 12);
     }
 
-    private Design lent(Map<String, String> figures, FormTotals totals) {
-        List<String> lines = totals.lines();
+    /** The sheets of the best file, and a plain one for the sections that it can't lend. */
+    private List<Design> lent(List<FilledSection> sections, FormTotals totals) {
         boolean isOfSeveralPeriods = days.filter(all -> all.first().isBefore(form.firstDay(all.last())))
                 .isPresent();
-        // A sender may have typed over formulas, or pasted values.
-        return sent.stream()
-                .filter(lender -> lender.day().equals(sent.get(0).day()) || lender.fitsLaterPeriods())
-                .flatMap(lender -> lender.design(titleOf(lender), lines, figures).stream())
-                .max(Comparator.comparingLong(Design::formulas))
-                .map(design -> isOfSeveralPeriods ? withTrueHeads(design, totals) : design)
-                .orElseGet(() -> withTrueHeads(
-                        PlainDesign.of(
-                                contract,
-                                sent.isEmpty()
-                                        ? new TreeMap<>()
-                                        : titleOf(sent.get(0)).above(),
-                                lines,
-                                figures),
-                        totals));
+        Optional<LentLayout> best = sent.stream()
+                .filter(lender ->
+                        lender.first().day().equals(sent.get(0).first().day())
+                                || lender.tables().stream().allMatch(SentForm::fitsLaterPeriods))
+                .map(lender -> new LentLayout(lender, sent, sections))
+                .min(LentLayout.BEST_FIRST);
+        List<Design> designs = new ArrayList<>();
+        best.ifPresent(layout -> layout.designs(totals::ofAll)
+                .forEach(design -> designs.add(isOfSeveralPeriods ? withTrueHeads(design, totals) : design)));
+        List<FilledSection> rest = best.map(LentLayout::lacking).orElse(sections);
+        if (!rest.isEmpty()) {
+            NavigableMap<CellAddress, String> title = sent.isEmpty()
+                    ? new TreeMap<>()
+                    : new FormTitle(sent.get(0).first(), sent.get(0).comparable(sent)).above();
+            designs.add(withTrueHeads(PlainDesign.of(contract, title, rest), totals));
+        }
+        return designs;
     }
 
     private Design withTrueHeads(Design design, FormTotals totals) {
         days.map(period -> new Heads(period, form.months(), totals::isAdded).fit(design))
                 .filter(kept -> !kept.isEmpty())
                 .ifPresent(kept ->
-                        gaps.add(Message.of("consolidated.heads").with("heads", Phrases.first(kept, MAX_NAMED))));
+                        hints.add(Message.of("consolidated.heads").with("heads", Phrases.first(kept, MAX_NAMED))));
         return design;
     }
 
-    /** Only files of one kind can be compared: the others have a row of the title in one text. */
-    private FormTitle titleOf(SentForm lender) {
-        return new FormTitle(
-                lender,
-                sent.stream()
-                        .filter(other -> !other.equals(lender)
-                                && other.sheet().isPresent() == lender.sheet().isPresent())
-                        .findFirst());
-    }
-
-    private byte[] fill(String title, Design design, FormTotals totals) throws IOException {
+    /** The unit in the senders' titles. Each section has its own, which stays where it stands. */
+    private Optional<String> unit(Design design) {
+        if (!design.isUploaded()
+                && !contract.get(ContractKeys.FORM_SECTIONS).all().isEmpty()) {
+            return Optional.empty();
+        }
         Optional<String> unit = sent.stream()
+                .map(SentBook::first)
                 .flatMap(each -> FormTitle.unit(
                         Sheets.rows(each.texts(), 0, each.header()).values())
                         .stream())
                 .findFirst();
         Optional<String> stated = FormTitle.unit(
-                Sheets.rows(design.texts(), 0, design.lines().firstKey()).values());
+                Sheets.rows(design.texts(), 0, design.blocks().get(0).lines().firstKey())
+                        .values());
         if (unit.isPresent() && stated.isPresent() && !unit.map(FixedForm::key).equals(stated.map(FixedForm::key))) {
             gaps.add(Message.of("consolidated.unit").with("unit", unit.get()));
         }
-        SheetTexts texts = new SheetTexts(design, contract, days, unit, source.language());
-        List<String> senders = totals.senders();
-        List<String> remarks = remarks();
-        ConsolidatedBook book = new ConsolidatedBook(design, totals::scale, source.language());
+        return unit;
+    }
+
+    private byte[] fill(String title, List<Design> designs, FormTotals totals) throws IOException {
+        Optional<String> unit = unit(designs.get(0));
+        Function<Design, SheetTexts> texts = design -> new SheetTexts(design, contract, days, unit, source.language());
+        queries.warnOfFiles();
+        List<String> doubts = doubts();
+        ConsolidatedBook book = new ConsolidatedBook(designs, totals::scale, source.language());
         book.add(
                 in(Message.of("consolidated.sheet")),
-                texts.ofAll(),
+                design -> texts.apply(design).ofAll(),
                 totals::ofAll,
-                warnings(remarks.stream()),
-                notes(senders));
-        for (String sender : senders) {
+                !gaps.isEmpty() || !doubts.isEmpty());
+        for (String sender : totals.senders()) {
             List<String> names = Stream.concat(
                             Stream.of(name(sender)),
                             source.files().all().stream()
@@ -176,31 +182,31 @@ public final class Consolidation {
                     .toList();
             book.add(
                     name(sender),
-                    texts.of(name(sender)),
+                    design -> texts.apply(design).of(name(sender)),
                     (line, figure) -> totals.of(sender, line, figure),
-                    warnings(remarks.stream().filter(remark -> names.stream().anyMatch(remark::contains))),
-                    notes(List.of()));
+                    !gaps.isEmpty()
+                            || doubts.stream().anyMatch(doubt -> names.stream().anyMatch(doubt::contains)));
         }
-        return book.finish(title);
+        return book.finish(title, notes(doubts, totals.senders()));
     }
 
-    private String[] notes(List<String> senders) {
-        List<Message> notes = new ArrayList<>();
-        days.ifPresent(period -> notes.add(Message.of("consolidated.period").with("days", PeriodText.ends(period))));
+    /** Why figures are incomplete or in doubt. */
+    private List<String> doubts() {
+        return queries.warnings();
+    }
+
+    /** What the report covers, then the doubts, then all other remarks. */
+    private List<String> notes(List<String> doubts, List<String> senders) {
+        List<Message> scope = new ArrayList<>();
+        days.ifPresent(period -> scope.add(Message.of("consolidated.period").with("days", PeriodText.ends(period))));
         if (!senders.isEmpty()) {
-            notes.add(Message.of("consolidated.senders").with("count", senders.size()));
+            scope.add(Message.of("consolidated.senders").with("count", senders.size()));
         }
-        return notes.stream().map(this::in).toArray(String[]::new);
-    }
-
-    private List<String> warnings(Stream<String> remarks) {
-        return Stream.concat(gaps.stream().map(this::in), remarks).toList();
-    }
-
-    private List<String> remarks() {
-        queries.warnOfFiles();
         return Stream.of(
-                        queries.warnings().stream(),
+                        scope.stream().map(this::in),
+                        gaps.stream().map(this::in),
+                        doubts.stream(),
+                        hints.stream().map(this::in),
                         queries.result("excused").rows().stream().map(row -> row.getString(1)),
                         queries.remarks().stream().map(this::in))
                 .flatMap(remarks -> remarks)

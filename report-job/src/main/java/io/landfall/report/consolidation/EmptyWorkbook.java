@@ -194,6 +194,7 @@ public final class EmptyWorkbook {
                 kept.put(at, text);
             }
         });
-        return new Design(sheet, header, kept, match.lines(), figures, true);
+        Design.Block table = new Design.Block(header, List.of(match.labels()), match.lines(), figures);
+        return new Design("", new Grid(sheet, true, List.of()), kept, List.of(table), true);
     }
 }

@@ -39,7 +39,7 @@ final class FigureCells {
     private final Sheet sheet;
     private final BiFunction<String, String, Value> totals;
     private final FormulaEvaluator evaluator;
-    private final CellRangeAddress body;
+    private final List<CellRangeAddress> bodies;
     /** Whether formulas may use a cell. It is false while the cell is being written, which ends circles. */
     private final Map<CellAddress, Boolean> known = new HashMap<>();
 
@@ -56,16 +56,18 @@ final class FigureCells {
         this.sheet = sheet;
         this.totals = totals;
         this.evaluator = sheet.getWorkbook().getCreationHelper().createFormulaEvaluator();
-        this.body = new CellRangeAddress(
-                design.header() + 1,
-                design.isUploaded() ? design.lastRow() : design.lines().lastKey(),
-                design.figures().firstKey(),
-                design.lastColumn());
+        this.bodies = design.blocks().stream()
+                .map(block -> new CellRangeAddress(
+                        block.header() + (block.hasHead() ? 1 : 0),
+                        design.isUploaded() ? design.lastRow() : block.lines().lastKey(),
+                        block.figures().firstKey(),
+                        design.lastColumn()))
+                .toList();
     }
 
     /** Returns why cells have a dash, and which totals are not what the form makes of their parts. */
     List<Message> write() {
-        body.forEach(at -> write(at, 0));
+        bodies.forEach(body -> body.forEach(at -> write(at, 0)));
         return notes.entrySet().stream()
                 .map(note -> Message.of("consolidated.at")
                         .with("place", Phrases.first(note.getValue(), MAX_NAMED))
@@ -79,7 +81,7 @@ final class FigureCells {
     }
 
     private boolean write(CellAddress at, int depth) {
-        if (!body.isInRange(at) || depth > MAX_DEPTH) {
+        if (!isInBody(at) || depth > MAX_DEPTH) {
             return false;
         }
         Boolean before = known.putIfAbsent(at, false);
@@ -89,7 +91,7 @@ final class FigureCells {
         Cell cell = SheetUtil.getCell(sheet, at.getRow(), at.getColumn());
         Optional<Value> total = total(at);
         Optional<BigDecimal> number = total.flatMap(Value::number);
-        Optional<OwnFormula> formula = design.cell(at).flatMap(lent -> OwnFormula.of(lent, design.isUploaded()));
+        Optional<OwnFormula> formula = design.grid().formula(at);
         boolean isCalculated =
                 formula.isPresent() && hasInputs(formula.get(), depth) && calculate(cell, formula.get(), number);
         boolean isKnown =
@@ -108,7 +110,7 @@ final class FigureCells {
 
     /** Returns whether formulas may use it. A percent format stays only if it is known whether 0.8 means 0.8 % or 80 %. */
     private boolean writeNumber(Cell cell, BigDecimal number) {
-        Optional<Percent> scale = scales.apply(design.figures().getOrDefault(cell.getColumnIndex(), ""));
+        Optional<Percent> scale = scales.apply(figure(cell.getAddress()));
         boolean isPoints = showsPercent(cell) && scale.equals(Optional.of(Percent.POINTS));
         cell.setCellValue(number.movePointLeft(isPoints ? 2 : 0).doubleValue());
         if (!showsPercent(cell) || number.signum() == 0 || scale.isPresent()) {
@@ -123,15 +125,29 @@ final class FigureCells {
         return cell.getCellStyle().getDataFormatString().matches(".*[0#](\\\\? )?%.*");
     }
 
+    private boolean isInBody(CellAddress at) {
+        return bodies.stream().anyMatch(body -> body.isInRange(at));
+    }
+
+    /** The formula of the cell's column; empty outside the lines. */
+    private String figure(CellAddress at) {
+        return design.blockAt(at.getRow())
+                .map(block -> block.figures().get(at.getColumn()))
+                .orElse("");
+    }
+
     private Optional<Value> total(CellAddress at) {
-        String line = design.lines().get(at.getRow());
-        String figure = design.figures().getOrDefault(at.getColumn(), "");
+        Map<Integer, String> lines = design.blockAt(at.getRow())
+                .<Map<Integer, String>>map(Design.Block::lines)
+                .orElse(Map.of());
+        String line = lines.get(at.getRow());
+        String figure = figure(at);
         if (line == null || figure.isEmpty()) {
             return Optional.empty();
         }
         // Formulas would take a plan that has not arrived for zeros.
         boolean isAbsent = design.isUploaded()
-                && design.lines().values().stream()
+                && lines.values().stream()
                         .allMatch(each -> totals.apply(each, figure).equals(Value.NONE));
         return Optional.of(
                 isAbsent ? new Value.Missing(Message.of("consolidated.empty-column")) : totals.apply(line, figure));
@@ -142,10 +158,12 @@ final class FigureCells {
         for (CellRangeAddress cells : formula.reads()) {
             for (CellAddress at : cells) {
                 boolean isGap = cells.getNumberOfCells() > 1
-                        && body.isInRange(at)
-                        && !(design.lines().containsKey(at.getRow())
-                                && design.figures().containsKey(at.getColumn()))
-                        && design.cell(at)
+                        && isInBody(at)
+                        && design.blockAt(at.getRow())
+                                .filter(block -> block.figures().containsKey(at.getColumn()))
+                                .isEmpty()
+                        && design.grid()
+                                .cell(at)
                                 .filter(lent -> lent.getCellType() != CellType.BLANK)
                                 .isEmpty();
                 if (!isGap && !write(at, depth + 1)) {

@@ -1,5 +1,6 @@
 package io.landfall.report.consolidation;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.TotalRules;
 import java.util.Collection;
@@ -50,12 +51,15 @@ final class FormTitle {
     private final SentForm form;
     private final Optional<List<String>> ofOtherSender;
 
-    FormTitle(SentForm form, Optional<SentForm> other) {
+    /** Takes the tables of another sender's form; none if there is no other sender. */
+    FormTitle(SentForm form, List<SentForm> other) {
         this.form = form;
-        this.ofOtherSender =
-                other.map(sent -> Stream.concat(masked(sent).values().stream(), sent.texts().values().stream())
+        this.ofOtherSender = Optional.of(other.stream()
+                        .flatMap(sent -> Stream.concat(masked(sent).values().stream(), sent.texts().values().stream()))
                         .map(FixedForm::key)
-                        .toList());
+                        .distinct()
+                        .toList())
+                .filter(texts -> !texts.isEmpty());
     }
 
     /** Such as "in thousands of dollars". */
@@ -81,10 +85,16 @@ final class FormTitle {
                     && !NUMBER_OR_PERSON.matcher(withoutReferences(text)).find()) {
                 kept += unit(List.of(text)).map(unit -> " " + unit).orElse("");
             }
-            title.put(at, kept);
+            title.put(at, namesSection(text) ? text : kept);
         });
         title.values().removeIf(String::isBlank);
         return title;
+    }
+
+    /** Such a text stays with its number, as in "2. Movement of staff". */
+    boolean namesSection(String text) {
+        return form.contract().get(ContractKeys.FORM_SECTIONS).all().stream()
+                .anyMatch(section -> FixedForm.key(section.name()).equals(FixedForm.key(text)));
     }
 
     /** What remains of a cell below the table: who signs, but not the name. */

@@ -23,9 +23,16 @@ record Heads(Days days, int months, Predicate<String> isAdded) {
      * @return the heads that still name a period of their own
      */
     List<String> fit(Design design) {
+        return design.blocks().stream()
+                .flatMap(block -> fit(design, block).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<String> fit(Design design, Design.Block block) {
         Map<CellAddress, String> heads =
-                Sheets.rows(design.texts(), design.header(), design.lines().firstKey());
-        Predicate<CellAddress> isOverAdded = at -> isAdded.test(design.figures().getOrDefault(at.getColumn(), ""));
+                Sheets.rows(design.texts(), block.header(), block.lines().firstKey());
+        Predicate<CellAddress> isOverAdded = at -> isAdded.test(block.figures().getOrDefault(at.getColumn(), ""));
         List<String> named = heads.entrySet().stream()
                 .filter(head -> isOverAdded.test(head.getKey()))
                 .map(head -> period(head.getValue()))

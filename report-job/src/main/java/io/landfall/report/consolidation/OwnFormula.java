@@ -3,6 +3,7 @@ package io.landfall.report.consolidation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.poi.ss.SpreadsheetVersion;
@@ -23,6 +24,7 @@ record OwnFormula(String text, List<CellRangeAddress> reads) {
             + "|(?<cells>" + CELL + "(?::" + CELL + ")?)(?![\\w(])"
             + "|,[34]\\)" // the digits of ROUND
             + "|(?<constant>[\\d.]++|\"[^\"]*+\")|[-+*/^%(),<>=\\s])");
+    private static final Pattern ROW = Pattern.compile("(?<=[A-Z]\\$?)[1-9]\\d{0,2}(?![\\d\"])");
     /** What ratios need. Any other constant, as in {@code =1500+D8}, may be a figure of the sender. */
     private static final Pattern GENERAL = Pattern.compile("[012]|1000?|\"\\D{0,3}\"");
 
@@ -39,6 +41,10 @@ record OwnFormula(String text, List<CellRangeAddress> reads) {
                         e) { // POI parses shared and binary formulas here; one that it can't is no plain arithmetic
             return Optional.empty();
         }
+        return parse(text, allowsConstants);
+    }
+
+    static Optional<OwnFormula> parse(String text, boolean allowsConstants) {
         List<CellRangeAddress> reads = new ArrayList<>();
         Matcher token = TOKEN.matcher(text);
         int end = 0;
@@ -54,6 +60,24 @@ record OwnFormula(String text, List<CellRangeAddress> reads) {
             end = token.end();
         }
         return end == text.length() && !reads.isEmpty() ? Optional.of(new OwnFormula(text, reads)) : Optional.empty();
+    }
+
+    /** The same arithmetic after the rows have moved. Rows count from 0. */
+    OwnFormula moved(IntUnaryOperator rows) {
+        return new OwnFormula(
+                ROW.matcher(text)
+                        .replaceAll(row -> Integer.toString(rows.applyAsInt(Integer.parseInt(row.group()) - 1) + 1)),
+                reads.stream()
+                        .map(cells -> {
+                            int first = rows.applyAsInt(cells.getFirstRow());
+                            int last = rows.applyAsInt(cells.getLastRow());
+                            return new CellRangeAddress(
+                                    Math.min(first, last),
+                                    Math.max(first, last),
+                                    cells.getFirstColumn(),
+                                    cells.getLastColumn());
+                        })
+                        .toList());
     }
 
     /** Whether it makes a line from several others of its column. */

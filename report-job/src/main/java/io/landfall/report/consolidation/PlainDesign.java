@@ -1,10 +1,12 @@
 package io.landfall.report.consolidation;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -22,49 +24,69 @@ import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellUtil;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 
-/** A table of the contract's lines and columns, for forms of which no workbook can lend its layout. */
+/** A sheet with a table of the contract's lines and columns for each section of which no workbook can lend its layout. */
 final class PlainDesign {
     private static final int LABEL_WIDTH = 48 * 256;
     private static final int FIGURE_WIDTH = 14 * 256;
 
     private PlainDesign() {}
 
-    /** Takes the cells of a sender's title, and the formulas of the columns by their names. */
-    static Design of(
-            DatasetContract contract,
-            NavigableMap<CellAddress, String> title,
-            List<String> lines,
-            Map<String, String> figures) {
+    /** Takes the cells of a sender's title. */
+    static Design of(DatasetContract contract, NavigableMap<CellAddress, String> title, List<FilledSection> sections) {
         Sheet sheet = new XSSFWorkbook().createSheet();
         NavigableMap<CellAddress, String> texts = new TreeMap<>();
+        List<String> names = contract.get(ContractKeys.FORM_SECTIONS).all().stream()
+                .map(section -> FixedForm.key(section.name()))
+                .toList();
         title.keySet().stream()
                 .map(CellAddress::getRow)
                 .distinct()
-                .forEach(row -> texts.put(new CellAddress(texts.size(), 0), Sheets.row(title, row)));
+                .map(row -> Sheets.row(title, row))
+                .filter(row -> !names.contains(FixedForm.key(row)))
+                .forEach(row -> texts.put(new CellAddress(texts.size(), 0), row));
         texts.putIfAbsent(CellAddress.A1, contract.title());
-        int header = texts.size() + 1;
-        TotalRules rules = TotalRules.of(contract);
-        FixedForm form = rules.form().orElseThrow();
+        embolden(sheet, 0);
+        List<Design.Block> blocks = new ArrayList<>();
+        for (FilledSection section : sections) {
+            int header = texts.lastKey().getRow() + 2;
+            if (!section.declared().name().isEmpty()) {
+                texts.put(new CellAddress(header, 0), section.declared().name());
+                embolden(sheet, header++);
+            }
+            blocks.add(table(TotalRules.of(contract), section, sheet, header, texts));
+        }
+        return new Design("", new Grid(sheet, false, List.of()), texts, blocks, false);
+    }
+
+    private static Design.Block table(
+            TotalRules rules, FilledSection section, Sheet sheet, int header, Map<CellAddress, String> texts) {
+        DatasetContract contract = rules.contract();
+        Map<String, String> heads = section.declared().headers();
+        List<String> by = rules.form().orElseThrow().by();
         texts.put(
                 new CellAddress(header, 0),
-                form.by().stream().map(contract::titleOf).collect(Collectors.joining(", ")));
+                by.stream()
+                        .filter(name -> heads.containsKey(name) || by.stream().noneMatch(heads::containsKey))
+                        .map(name -> heads.getOrDefault(name, contract.titleOf(name)))
+                        .collect(Collectors.joining(", ")));
         NavigableMap<Integer, String> columns = new TreeMap<>();
-        figures.forEach((name, formula) -> {
+        section.figures().forEach((name, formula) -> {
             columns.put(columns.size() + 1, formula);
             String head = contract.columns().get(contract.indexOf(name)).titleWithUnit();
-            texts.put(new CellAddress(header, columns.size()), head);
+            texts.put(new CellAddress(header, columns.size()), heads.getOrDefault(name, head));
         });
         NavigableMap<Integer, String> rows = new TreeMap<>();
-        lines.forEach(line -> rows.put(header + 1 + rows.size(), line));
+        (section.lines().isEmpty() ? section.declared().lines() : section.lines())
+                .forEach(line -> rows.put(header + 1 + rows.size(), line));
         rows.forEach((row, line) -> texts.put(new CellAddress(row, 0), line));
         style(sheet, new CellRangeAddress(header, rows.lastKey(), 0, columns.size()));
         short percent = sheet.getWorkbook().createDataFormat().getFormat("0.0%");
-        List<String> names = List.copyOf(figures.keySet());
+        List<String> names = List.copyOf(section.figures().keySet());
         rows.forEach((row, line) -> columns.keySet().stream()
                 .filter(column -> isFraction(rules, line, names.get(column - 1)))
                 .forEach(column -> CellUtil.setCellStyleProperty(
                         sheet.getRow(row).getCell(column), CellPropertyType.DATA_FORMAT, percent)));
-        return new Design(sheet, header, texts, rows, columns, false);
+        return new Design.Block(header, List.of(0), rows, columns);
     }
 
     /** A column of amounts has fractions only in its lines of percentages. */
@@ -77,16 +99,23 @@ final class PlainDesign {
                         || (rules.neverAdds(line) && line.contains("%")));
     }
 
-    private static void style(Sheet sheet, CellRangeAddress table) {
+    private static Font bold(Sheet sheet) {
         Font bold = sheet.getWorkbook().createFont();
         bold.setBold(true);
-        CellUtil.setFont(sheet.createRow(0).createCell(0), bold);
+        return bold;
+    }
+
+    private static void embolden(Sheet sheet, int row) {
+        CellUtil.setFont(sheet.createRow(row).createCell(0), bold(sheet));
+    }
+
+    private static void style(Sheet sheet, CellRangeAddress table) {
         CellStyle body = sheet.getWorkbook().createCellStyle();
         body.setBorderBottom(BorderStyle.THIN);
         body.setWrapText(true);
         CellStyle head = sheet.getWorkbook().createCellStyle();
         head.cloneStyleFrom(body);
-        head.setFont(bold);
+        head.setFont(bold(sheet));
         head.setAlignment(HorizontalAlignment.CENTER);
         for (CellAddress at : table) {
             CellUtil.getRow(at.getRow(), sheet)

@@ -3,9 +3,10 @@ package io.landfall.report.consolidation;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.TotalRules;
+import io.landfall.contract.reading.Fields;
+import io.landfall.contract.reading.Lines;
 import io.landfall.contract.reading.Table;
 import java.time.LocalDate;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +35,46 @@ record SentForm(
         Optional<Sheet> sheet,
         NavigableMap<CellAddress, String> texts) {
 
-    /** The first row of the table's head, from 0. */
+    /** The first row of the table's head, or of its body if it has no head; from 0. */
     int header() {
-        return (int) Math.max(0, table.lines().header() - 1);
+        return (int) Math.max(
+                0,
+                table.lines().header() > 0
+                        ? table.lines().header() - 1
+                        : Math.max(table.lines().body(), cut(0, 1)) - 1);
+    }
+
+    /** The first or the last line of a table that is only a part of its sheet. */
+    private int cut(int index, int otherwise) {
+        List<Integer> cuts = table.syntax().cuts();
+        return sheet.isPresent() && cuts.size() == 2 ? cuts.get(index) : otherwise;
+    }
+
+    /** Another sheet of its file, which has no table. All of it counts as a title. */
+    SentForm titlePage(Sheet page) {
+        NavigableMap<CellAddress, String> own = Sheets.texts(page);
+        int end = own.isEmpty() ? 1 : own.lastKey().getRow() + 2;
+        Table none = new Table(
+                table.entry(),
+                table.syntax(),
+                new Lines(end, 0, end, "", List.of()),
+                Fields.of(new int[0]),
+                Map.of(),
+                Optional.empty(),
+                false);
+        return new SentForm(contract, sender, day, none.withTitles(table.titles()), Optional.of(page), own);
     }
 
     /** Whether no date of its own would remain: none in the header, and no year or kept period in the title. */
     boolean fitsLaterPeriods() {
         TotalRules rules = TotalRules.of(contract);
         return !rules.measures().stream().allMatch(rules::takesOneTime)
-                && Sheets.rows(texts, 0, header() + table.lines().headerRows()).entrySet().stream()
+                && Sheets.rows(
+                                texts,
+                                Math.min(cut(0, 1) - 1, header()),
+                                header() + table.lines().headerRows())
+                        .entrySet()
+                        .stream()
                         .noneMatch(cell -> {
                             String masked = PeriodText.masked(cell.getValue(), false);
                             return masked.contains(Integer.toString(day.getYear()))
@@ -72,39 +103,40 @@ record SentForm(
                 : text.replaceAll("(?iu)(?<![\\d.])" + PeriodText.word(names) + "(?!\\.?\\d)", FormTitle.SENDER);
     }
 
-    /**
-     * Its layout; empty unless each line and each column with figures has exactly one place in it.
-     *
-     * @param figures formulas by the names of the columns
-     */
-    Optional<Design> design(FormTitle title, List<String> lines, Map<String, String> figures) {
+    /** Where lines of a section stand in it; empty unless each column with figures has exactly one place. */
+    Optional<Design.Block> block(FilledSection section) {
         FixedForm form = TotalRules.of(contract).form().orElseThrow();
         List<Integer> naming = form.by().stream().flatMap(this::fields).toList();
         NavigableMap<Integer, String> columns = new TreeMap<>();
-        figures.forEach((name, formula) -> fields(name).forEach(field -> columns.put(field, formula)));
+        section.figures().forEach((name, formula) -> fields(name).forEach(field -> columns.put(field, formula)));
         NavigableMap<Integer, String> rows = rows(
-                naming, Stream.concat(lines.stream(), form.lines().stream()).toList());
+                naming,
+                Stream.concat(section.lines().stream(), form.lines().stream()).toList());
         if (sheet.isEmpty()
                 || table.syntax().transposedFrom() > 0
-                || lines.stream().anyMatch(line -> Collections.frequency(rows.values(), line) != 1)
-                || figures.keySet().stream().anyMatch(name -> fields(name).count() != 1)) {
+                || rows.isEmpty()
+                || section.figures().keySet().stream()
+                        .anyMatch(name -> fields(name).count() != 1)) {
             return Optional.empty();
         }
-        NavigableMap<CellAddress, String> kept = title.above();
-        Sheets.rows(texts, header(), Sheets.MAX_ROWS).forEach((at, text) -> {
-            if (rows.containsKey(at.getRow()) && naming.contains(at.getColumn())) {
+        return Optional.of(new Design.Block(header(), naming, rows, columns));
+    }
+
+    /** The texts that stay in the head and the body of its table. */
+    NavigableMap<CellAddress, String> printed(Design.Block block, FormTitle title) {
+        NavigableMap<Integer, String> rows = block.lines();
+        NavigableMap<CellAddress, String> kept = new TreeMap<>();
+        Sheets.rows(texts, header(), rows.lastKey() + 1).forEach((at, text) -> {
+            if (rows.containsKey(at.getRow()) && block.naming().contains(at.getColumn())) {
                 kept.put(at, text);
             } else if (at.getRow() < header() + table.lines().headerRows()
                     && at.getColumn() < table.fields().count()) {
                 kept.put(at, withoutSender(text));
-            } else if (at.getRow() > rows.lastKey()) {
-                kept.put(at, isHidden(at) ? "" : title.below(at, text));
-            } else if (isPrinted(at, text, rows, columns.firstKey()) && title.isShared(text)) {
+            } else if (isPrinted(at, text, rows, block.figures().firstKey()) && title.isShared(text)) {
                 kept.put(at, text);
             }
         });
-        kept.values().removeIf(String::isBlank);
-        return Optional.of(new Design(sheet.get(), header(), kept, rows, columns, false));
+        return kept;
     }
 
     /** Captions and running numbers in front of the figures, the row that numbers the columns, and crossed-out cells. */
@@ -129,7 +161,9 @@ record SentForm(
         Map<String, String> byKey = new HashMap<>();
         lines.forEach(line -> byKey.putIfAbsent(FixedForm.key(line), line));
         NavigableMap<Integer, String> rows = new TreeMap<>();
-        for (int row = header() + table.lines().headerRows(); row < Sheets.MAX_ROWS; row++) {
+        for (int row = header() + table.lines().headerRows();
+                row < Math.min(cut(1, Sheets.MAX_ROWS), Sheets.MAX_ROWS);
+                row++) {
             rows.computeIfAbsent(
                     row,
                     at -> byKey.get(FixedForm.key(naming.stream()

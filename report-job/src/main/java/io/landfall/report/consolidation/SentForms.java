@@ -1,5 +1,6 @@
 package io.landfall.report.consolidation;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.dataset.PreprocessStep;
@@ -17,13 +18,16 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.poi.ss.usermodel.Sheet;
@@ -39,11 +43,12 @@ final class SentForms {
 
     private SentForms() {}
 
-    private record Candidate(SourceFile file, DatasetContract contract, TableLayout layout, Table table) {
+    /** One filled form: a table, or the tables of its sections. */
+    private record Candidate(SourceFile file, DatasetContract contract, TableLayout layout, List<Table> tables) {
         LocalDate day() {
             return contract.overview()
                     .time()
-                    .map(table.titles()::get)
+                    .map(tables.get(0).titles()::get)
                     .map(day -> LocalDate.parse(day.substring(0, 10)))
                     .or(() -> file.version()
                             .flatMap(version -> version.facts().span())
@@ -57,7 +62,7 @@ final class SentForms {
     }
 
     /** The best first, one for each sender: the newest, since a header may name the year to date, and then workbooks without doubts. */
-    static List<SentForm> read(ReportSource source, Days days, HadoopFiles hdfs) throws IOException {
+    static List<SentBook> read(ReportSource source, Days days, HadoopFiles hdfs) throws IOException {
         List<Candidate> candidates = source.sealed().stream()
                 .flatMap(file -> candidates(source, file))
                 .filter(candidate -> days.contains(candidate.day()))
@@ -70,7 +75,7 @@ final class SentForms {
                         .reversed())
                 .toList();
         Set<String> senders = new HashSet<>();
-        List<SentForm> forms = new ArrayList<>();
+        List<SentBook> forms = new ArrayList<>();
         for (Candidate candidate : candidates) {
             SourceFile file = candidate.file();
             if (senders.size() < MAX_FILES && senders.add(file.sender().isEmpty() ? file.name() : file.sender())) {
@@ -80,14 +85,38 @@ final class SentForms {
         return forms;
     }
 
-    /** The unit in a title is not that of converted figures. */
+    /** The unit in a title or a header is not that of converted figures. */
     private static Stream<Candidate> candidates(ReportSource source, SourceFile file) {
         return source.contractOf(file).stream()
                 .filter(contract -> TotalRules.of(contract).form().isPresent()
                         && contract.preprocess().stream().noneMatch(PreprocessStep.Scale.class::isInstance))
                 .flatMap(contract -> file.entry().layout().stream()
-                        .flatMap(layout ->
-                                layout.tables().stream().map(table -> new Candidate(file, contract, layout, table))));
+                        .flatMap(layout -> forms(contract, layout).stream()
+                                .map(tables -> new Candidate(file, contract, layout, tables))))
+                .filter(candidate -> candidate.tables().stream()
+                        .flatMap(table -> table.spellings().values().stream())
+                        .allMatch(spelling -> spelling.conversion().isEmpty()));
+    }
+
+    private static Collection<List<Table>> forms(DatasetContract contract, TableLayout layout) {
+        if (contract.get(ContractKeys.FORM_SECTIONS).all().isEmpty()) {
+            return layout.tables().stream().map(List::of).toList();
+        }
+        List<String> ofForm = Stream.concat(
+                        contract.overview().time().stream(),
+                        contract.senders().all().stream()
+                                .flatMap(sender -> sender.mark().stream())
+                                .map(mark -> mark.column()))
+                .distinct()
+                .toList();
+        return layout.tables().stream()
+                .collect(Collectors.groupingBy(
+                        table -> ofForm.stream()
+                                .map(column -> table.titles().getOrDefault(column, ""))
+                                .toList(),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values();
     }
 
     private static Optional<byte[]> raw(LedgerEntry entry, HadoopFiles hdfs) throws IOException {
@@ -106,27 +135,33 @@ final class SentForms {
     }
 
     /** Landing reads more than POI does, such as XLSB and archives. The figures of such a file count all the same. */
-    private static Optional<SentForm> open(Candidate candidate, byte[] bytes) {
-        Table table = candidate.table();
-        Optional<Sheet> sheet = Optional.empty();
-        NavigableMap<CellAddress, String> texts = new TreeMap<>();
+    private static Optional<SentBook> open(Candidate candidate, byte[] bytes) {
         try {
-            if (candidate.hasStyles()) {
-                Workbook workbook = Sheets.open(bytes);
+            Optional<Workbook> workbook = candidate.hasStyles() ? Optional.of(Sheets.open(bytes)) : Optional.empty();
+            List<SentForm> tables = new ArrayList<>();
+            for (Table table : candidate.tables()) {
                 String name = table.syntax().sheet();
-                sheet = Optional.ofNullable(name.isEmpty() ? workbook.getSheetAt(0) : workbook.getSheet(name));
-                texts = sheet.map(Sheets::texts).orElse(texts);
-            } else if (candidate.layout().format() == FileFormat.ODS) {
-                texts = PlainTitles.ofOds(bytes, table);
-            } else if (candidate.layout().format() == FileFormat.CSV) {
-                texts = PlainTitles.ofText(
-                        new String(bytes, Charset.forName(candidate.layout().charsetOf(table))), table);
+                Optional<Sheet> sheet = workbook.map(book -> name.isEmpty() ? book.getSheetAt(0) : book.getSheet(name));
+                NavigableMap<CellAddress, String> texts =
+                        sheet.isPresent() ? Sheets.texts(sheet.get()) : title(candidate.layout(), table, bytes);
+                tables.add(new SentForm(
+                        candidate.contract(), candidate.file().sender(), candidate.day(), table, sheet, texts));
             }
+            tables.removeIf(table -> table.texts().isEmpty());
+            return tables.isEmpty() ? Optional.empty() : Optional.of(new SentBook(tables));
         } catch (IOException | RuntimeException e) {
             LOG.info("{} lends no layout: {}", candidate.file().entry().file().key(), e.toString());
+            return Optional.empty();
         }
-        return Optional.of(new SentForm(
-                        candidate.contract(), candidate.file().sender(), candidate.day(), table, sheet, texts))
-                .filter(form -> !form.texts().isEmpty());
+    }
+
+    private static NavigableMap<CellAddress, String> title(TableLayout layout, Table table, byte[] bytes)
+            throws IOException {
+        if (layout.format() == FileFormat.ODS) {
+            return PlainTitles.ofOds(bytes, table);
+        }
+        return layout.format() == FileFormat.CSV
+                ? PlainTitles.ofText(new String(bytes, Charset.forName(layout.charsetOf(table))), table)
+                : new TreeMap<>();
     }
 }

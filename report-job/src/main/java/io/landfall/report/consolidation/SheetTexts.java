@@ -38,7 +38,7 @@ record SheetTexts(
                                 .filter(stem -> stem.length() > 2))
                 .toList();
         if (!design.isUploaded()) {
-            Sheets.rows(texts, design.lines().lastKey() + 1, Sheets.MAX_ROWS)
+            Sheets.rows(texts, design.blocks().isEmpty() ? design.signature() : design.footer(), Sheets.MAX_ROWS)
                     .keySet()
                     .removeIf(at -> ofOne.stream()
                             .anyMatch(Sheets.row(design.texts(), at.getRow()).toLowerCase(Locale.ROOT)::contains));
@@ -68,14 +68,14 @@ record SheetTexts(
         return texts;
     }
 
-    /** The last free row above the table, or else the first text. */
+    /** The last free row between the heading and the table, or else the first text. */
     private CellAddress subtitle(NavigableMap<CellAddress, String> texts) {
         int column =
                 texts.keySet().stream().mapToInt(CellAddress::getColumn).min().orElse(0);
-        return IntStream.range(0, design.header())
+        return IntStream.range(texts.firstKey().getRow(), design.header())
                 .filter(row -> Sheets.row(texts, row).isEmpty())
                 .mapToObj(row -> new CellAddress(row, column))
-                .filter(at -> design.sheet().getMergedRegions().stream().noneMatch(merged -> merged.isInRange(at)))
+                .filter(at -> design.grid().merged().stream().noneMatch(merged -> merged.isInRange(at)))
                 .reduce((upper, lower) -> lower)
                 .orElse(texts.firstKey());
     }

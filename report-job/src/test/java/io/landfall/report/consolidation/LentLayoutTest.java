@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -69,6 +70,7 @@ class LentLayoutTest {
             Map.of(),
             Optional.empty(),
             false);
+    private static final Map<String, String> FIGURES = new TreeMap<>(Map.of("now", "0", "so_far", "1"));
     private static final Days QUARTER = new Days(LocalDate.of(2026, 1, 1), LocalDate.of(2026, 3, 31));
     private static final String FORM = """
             Form 12 of costs for March 2026||£'000
@@ -144,13 +146,15 @@ class LentLayoutTest {
     @Test
     void namesATotalThatItsPartsDoNotGive() throws IOException {
         totals.put("All", List.of(60, 43));
+        byte[] report = report(sent(true, "North", FORM), Optional.empty());
 
-        assertThat(TestSheets.lines(report(sent(true, "North", FORM), Optional.empty()), 0))
+        assertThat(TestSheets.lines(report, 0))
                 .contains("All|60|43")
                 .endsWith("Accountant ____")
                 .element(8)
-                .asString()
-                .startsWith("B7: the total that was sent differs");
+                .isEqualTo("The figures are incomplete or in doubt: see the sheet «Notes».");
+        assertThat(TestSheets.lines(report, 2))
+                .anyMatch(note -> note.startsWith("Sheet «All», B7: the total that was sent differs"));
     }
 
     @ParameterizedTest
@@ -188,10 +192,12 @@ class LentLayoutTest {
         CellUtil.setCellStyleProperty(
                 lender.sheet().orElseThrow().getRow(7).getCell(2), CellPropertyType.DATA_FORMAT, (short) 9);
 
-        assertThat(TestSheets.lines(report(lender, Optional.empty()), 0))
-                .contains("Share|75=ROUND(B5/B7*100,1)|72")
-                .anyMatch(note -> note.startsWith("C6: the form's formula gives another ratio"))
-                .anyMatch(note -> note.startsWith("C8: the total may be a fraction"));
+        byte[] report = report(lender, Optional.empty());
+
+        assertThat(TestSheets.lines(report, 0)).contains("Share|75=ROUND(B5/B7*100,1)|72");
+        assertThat(TestSheets.lines(report, 2))
+                .anyMatch(note -> note.contains("C6: the form's formula gives another ratio"))
+                .anyMatch(note -> note.contains("C8: the total may be a fraction"));
     }
 
     @Test
@@ -199,14 +205,14 @@ class LentLayoutTest {
         Design lent = design(sent(true, "North", FORM.replaceAll("=[^|\n]+", "1")), Optional.empty())
                 .orElseThrow();
         ConsolidatedBook book = new ConsolidatedBook(
-                new Design(lent.sheet(), lent.header(), lent.texts(), lent.lines(), lent.figures(), true),
-                any -> Optional.empty(),
-                "en");
-        book.add("All", Map.of(), (line, column) -> column.equals("1") ? Value.NONE : total(line, column), List.of());
+                List.of(new Design("", lent.grid(), lent.texts(), lent.blocks(), true)), any -> Optional.empty(), "en");
+        book.add(
+                "All", any -> Map.of(), (line, column) -> column.equals("1") ? Value.NONE : total(line, column), false);
+        byte[] report = book.finish("Costs", List.of());
 
-        assertThat(TestSheets.lines(book.finish("Costs"), 0))
-                .contains("|30|–")
-                .anyMatch(note -> note.startsWith("C5") && note.contains("no values for this period"));
+        assertThat(TestSheets.lines(report, 0)).contains("|30|–");
+        assertThat(TestSheets.lines(report, 1))
+                .anyMatch(note -> note.contains("C5") && note.contains("no values for this period"));
     }
 
     @ParameterizedTest
@@ -250,17 +256,16 @@ class LentLayoutTest {
         Design design = PlainDesign.of(
                 ContractReader.read("costs.odcs.yaml", yaml.getBytes(StandardCharsets.UTF_8)),
                 new TreeMap<>(),
-                List.of("Fuel"),
-                new TreeMap<>(Map.of("now", "0", "so_far", "1")));
-        ConsolidatedBook book = new ConsolidatedBook(design, any -> Optional.of(Percent.FRACTION), "en");
-        book.add("All", design.texts(), (line, column) -> Value.of(new BigDecimal("1.25")), List.of());
+                List.of(new FilledSection(FilledSection.UNNAMED, List.of("Fuel"), FIGURES)));
+        ConsolidatedBook book = new ConsolidatedBook(List.of(design), any -> Optional.of(Percent.FRACTION), "en");
+        book.add("All", Design::texts, (line, column) -> Value.of(new BigDecimal("1.25")), false);
 
-        assertThat(TestSheets.lines(book.finish("Costs"), 0)).endsWith("Fuel|1.25|125.0%");
+        assertThat(TestSheets.lines(book.finish("Costs", List.of()), 0)).endsWith("Fuel|1.25|125.0%");
     }
 
     @Test
-    void aFileThatLacksALineLendsNoLayout() throws IOException {
-        assertThat(design(sent(true, "North", FORM.replace("Tyres", "Oil")), Optional.empty()))
+    void aFileThatRepeatsALineLendsNoLayout() throws IOException {
+        assertThat(design(sent(true, "North", FORM.replace("Tyres", "Fuel")), Optional.empty()))
                 .isEmpty();
     }
 
@@ -302,21 +307,25 @@ class LentLayoutTest {
         return new SentForm(CONTRACT, sender, QUARTER.last(), TABLE, Optional.of(sheet), Sheets.texts(sheet));
     }
 
-    private static Optional<Design> design(SentForm lender, Optional<SentForm> other) {
-        return lender.design(
-                new FormTitle(lender, other),
-                List.of("Fuel", "Tyres", "All", "Share"),
-                Map.of("now", "0", "so_far", "1"));
+    private Optional<Design> design(SentForm lender, Optional<SentForm> other) {
+        List<SentBook> all = Stream.concat(Stream.of(lender), other.stream())
+                .map(form -> new SentBook(List.of(form)))
+                .toList();
+        FilledSection section =
+                new FilledSection(FilledSection.UNNAMED, List.of("Fuel", "Tyres", "All", "Share"), FIGURES);
+        return new LentLayout(all.get(0), all, List.of(section))
+                .designs(this::total)
+                .findFirst();
     }
 
     private byte[] report(SentForm lender, Optional<SentForm> other) throws IOException {
         Design design = design(lender, other).orElseThrow();
         new Heads(QUARTER, 1, "0"::equals).fit(design);
         SheetTexts texts = new SheetTexts(design, CONTRACT, Optional.of(QUARTER), Optional.empty(), "en");
-        ConsolidatedBook book = new ConsolidatedBook(design, any -> Optional.empty(), "en");
-        book.add("All", texts.ofAll(), this::total, List.of());
-        book.add("=1+1/[x]", texts.of("=1+1/[x]"), this::total, List.of());
-        return book.finish("Costs");
+        ConsolidatedBook book = new ConsolidatedBook(List.of(design), any -> Optional.empty(), "en");
+        book.add("All", any -> texts.ofAll(), this::total, false);
+        book.add("=1+1/[x]", any -> texts.of("=1+1/[x]"), this::total, false);
+        return book.finish("Costs", List.of());
     }
 
     private Value total(String line, String column) {
