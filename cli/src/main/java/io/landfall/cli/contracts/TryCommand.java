@@ -15,9 +15,11 @@ import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Statement;
 import io.landfall.drafting.trial.ContractEffects;
 import io.landfall.drafting.trial.ContractTrial;
+import io.landfall.drafting.trial.TriedForms;
 import io.landfall.drafting.trial.WiderContract;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.reading.check.FormChecks;
 import io.landfall.reading.landed.Inspection;
 import io.landfall.rows.hdfs.Hdfs;
 import io.landfall.rows.inspection.InspectContent;
@@ -165,18 +167,24 @@ public final class TryCommand implements Callable<Integer> {
     private void tryFiles(DatasetContract contract) throws WrongInputException, IOException {
         TrialText text = new TrialText(context.out(), watch ? WATCHED_EXAMPLES : 1);
         List<Outcome> outcomes = new ArrayList<>();
+        // A form's year to date needs the other files. Any other outcome is printed at once.
+        boolean printsAtOnce = !json && !FormChecks.applyUnder(contract);
         try {
             for (String file : files) {
                 Outcome outcome = outcome(contract, file);
                 outcomes.add(outcome);
-                if (!json) {
+                if (printsAtOnce) {
                     text.print(outcome, contract);
                 }
             }
         } finally {
+            checkForms(outcomes);
             if (json) {
                 context.out().println(TrialJson.of(outcomes, contract));
             } else {
+                if (!printsAtOnce) {
+                    outcomes.forEach(outcome -> text.print(outcome, contract));
+                }
                 unproven(outcomes).warnings().forEach(warning -> context.out().println("Warning: " + warning));
             }
         }
@@ -201,6 +209,19 @@ public final class TryCommand implements Callable<Integer> {
         if (partial > 0 && strict) {
             throw new WrongInputException(partial + ofAll + "have rejected rows");
         }
+    }
+
+    /** Adds the checks of forms, as if only these files had arrived. */
+    private static void checkForms(List<Outcome> outcomes) {
+        List<TriedForms> counting = outcomes.stream()
+                .filter(outcome -> outcome.obstacle().isEmpty())
+                .flatMap(outcome -> outcome.trial().flatMap(ContractTrial::forms).stream())
+                .toList();
+        outcomes.replaceAll(outcome -> new Outcome(
+                outcome.name(),
+                outcome.trial().map(trial -> trial.among(counting)),
+                outcome.obstacle(),
+                outcome.recommended()));
     }
 
     private Outcome outcome(DatasetContract contract, String name) throws WrongInputException, IOException {

@@ -150,7 +150,10 @@ final class DraftFormulas {
                 .toList();
     }
 
-    /** If a form has its own sums, its other figures add up only by chance. {@code samples} are the names in the other direction. */
+    /**
+     * If a form has its own sums, its other figures add up only by chance. One that calculates only along its lines may still have a
+     * typed line of totals, if that looks like one. {@code samples} are the names in the other direction.
+     */
     private List<FormFormula> proven(List<FormFormula> known, Over over, List<String> samples, List<String> amounts) {
         List<String> targets = known.stream()
                 .filter(formula -> formula.over() == over)
@@ -158,7 +161,10 @@ final class DraftFormulas {
                 .toList();
         ProvenFormulas proofs = new ProvenFormulas(
                 amounts.stream().map(name -> term(name, over, samples)).toList());
-        List<String> found = new ArrayList<>(Collections.disjoint(targets, amounts) ? proofs.sums() : List.of());
+        List<String> found = new ArrayList<>();
+        if (Collections.disjoint(targets, amounts)) {
+            found.addAll(over == Over.LINES && !own().isEmpty() ? proofs.sumsOfTotals() : proofs.sums());
+        }
         for (String name : over == Over.LINES ? lines : numbers) {
             if (!amounts.contains(name) && !targets.contains(name)) {
                 proofs.ratio(term(name, over, samples)).ifPresent(found::add);

@@ -4,14 +4,19 @@ import io.landfall.contract.dataset.ContractSql;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.check.CheckList;
 import io.landfall.contract.internal.columns.Growth;
+import io.landfall.contract.internal.history.RowSet;
+import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.ledger.Part;
 import io.landfall.contract.ledger.RowCounts;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Check;
 import io.landfall.contract.reading.Statement;
 import io.landfall.contract.reading.TableLayout;
 import io.landfall.format.source.Original;
 import io.landfall.format.source.UnreadableFileException;
+import io.landfall.history.comparison.StoredForms;
 import io.landfall.reading.check.FileChecks;
+import io.landfall.reading.check.FormChecks;
 import io.landfall.reading.check.UnstoredRows;
 import io.landfall.reading.date.Arrival;
 import io.landfall.reading.date.FileDates;
@@ -26,10 +31,13 @@ import io.landfall.rows.inspection.SenderInRows;
 import io.landfall.rows.manifest.Corrections;
 import io.landfall.rows.parsing.LocalRows;
 import io.landfall.rows.preprocessing.Preprocessing;
+import io.landfall.rows.series.RelationRules;
 import io.landfall.rows.storage.FileResult;
 import io.landfall.rows.storage.ReadSample;
 import io.landfall.rows.storage.ReadValues;
 import io.landfall.rows.storage.schema.SampleRows;
+import io.landfall.rows.stored.PartReader;
+import io.landfall.rows.stored.RowShape;
 import io.landfall.rows.validation.Validation;
 import io.landfall.totals.verdict.ResultTable;
 import java.io.IOException;
@@ -42,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The result of a contract for one file, from the same code that processes landed files.
@@ -55,6 +64,7 @@ import java.util.function.Consumer;
  * @param checks of the stored rows; the notes have the failed ones too
  * @param statement empty if the file is not audited
  * @param results the rows of the result tables that the file would get
+ * @param forms empty unless the contract checks forms; {@link #among} adds their checks
  */
 public record ContractTrial(
         long rows,
@@ -67,7 +77,8 @@ public record ContractTrial(
         CheckList checks,
         Optional<Statement> statement,
         Map<String, String> parameters,
-        Map<ResultTable, List<Map<String, Optional<Object>>>> results) {
+        Map<ResultTable, List<Map<String, Optional<Object>>>> results,
+        Optional<TriedForms> forms) {
     public ContractTrial {
         violations = List.copyOf(violations);
     }
@@ -117,6 +128,7 @@ public record ContractTrial(
         };
         List<Message> notes = new ArrayList<>(landed.codedNotes());
         Map<ResultTable, List<Map<String, Optional<Object>>>> results = new EnumMap<>(ResultTable.class);
+        Optional<StoredForms> forms = formsOf(contract);
         SampleRows stored;
         if (contract.sql().isPresent()) {
             try (SqlTrial sql = new SqlTrial()) {
@@ -124,6 +136,9 @@ public record ContractTrial(
                     notes.addAll(result.warnings());
                     results.putAll(results(files, result, contract.sql().orElseThrow()));
                     counts[2] = parts.stream().mapToLong(Part::rows).sum();
+                    if (forms.isPresent()) {
+                        read(files, parts, forms.get());
+                    }
                     return new ReadSample(files).read(parts, result.file(), contract, kept);
                 });
             }
@@ -132,6 +147,7 @@ public record ContractTrial(
             validate(contract, file, landed, batch -> {
                 typed.accept(new Preprocessing().apply(batch));
                 sample.add(batch);
+                forms.ifPresent(filled -> filled.add(batch));
                 counts[2] += batch.selected();
             });
             stored = sample;
@@ -172,7 +188,42 @@ public record ContractTrial(
                 new CheckList(audit.checks()),
                 audit.statement(),
                 landed.parameters(),
-                results);
+                results,
+                forms.map(filled -> TriedForms.of(contract, landed, filled.result(counts[1]))));
+    }
+
+    private static Optional<StoredForms> formsOf(DatasetContract contract) {
+        return FormChecks.applyUnder(contract)
+                ? Optional.of(new StoredForms(new RowShape(new RelationRules(contract)), FormFormulas.of(contract)))
+                : Optional.empty();
+    }
+
+    private static void read(Hdfs files, List<Part> parts, StoredForms forms) throws IOException {
+        for (Part part : parts) {
+            try (PartReader reader = new PartReader(files, part.path())) {
+                reader.each(RowSet.ALL, forms::add);
+            }
+        }
+    }
+
+    /** With the checks of its forms, which may need those of other files. */
+    public ContractTrial among(List<TriedForms> files) {
+        List<Check> own = forms.map(filled -> filled.checks(files)).orElse(List.of());
+        return new ContractTrial(
+                rows,
+                rejected,
+                violations,
+                stored,
+                skipped,
+                layout,
+                Stream.concat(new CheckList(own).reasons().stream(), notes.stream())
+                        .toList(),
+                new CheckList(
+                        Stream.concat(checks.checks().stream(), own.stream()).toList()),
+                statement,
+                parameters,
+                results,
+                forms);
     }
 
     private static Map<ResultTable, List<Map<String, Optional<Object>>>> results(

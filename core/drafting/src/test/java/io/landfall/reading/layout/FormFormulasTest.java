@@ -75,6 +75,42 @@ class FormFormulasTest {
     }
 
     @Test
+    void figuresThatRiseEvenlyProveNothing() throws IOException {
+        assertThat(form(draft("""
+                                Depot: East
+                                Period: May 2025
+
+                                Indicator;Line code;Received;Used
+                                Petrol;1010;5300;2810
+                                Diesel;1020;10400;4220
+                                Coal;1030;15500;5630
+                                Oil;1040;20600;7040
+                                Wood;1050;25700;8450
+                                """).contract()).formulas()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Oil, false", "Total fuel, true"})
+    void aTypedLineAmongCellFormulasIsASumOnlyIfItIsCalledOne(String label, boolean isSum) throws IOException {
+        WrittenBook book = new WrittenBook()
+                .sheet("1")
+                .row("Depot: East")
+                .row("Period: April 2025")
+                .row()
+                .row("Fuel", "Line code", "Received", "Used", "Left")
+                .row("Petrol", 1010, 5317, 2811, new Formula("C5-D5", 2506))
+                .row("Diesel", 1020, 31_402, 9227, new Formula("C6-D6", 22_175))
+                .row(label, 1030, 36_719, 12_038, new Formula("C7-D7", 24_681));
+
+        List<String> formulas = form(Reading.draft(Reading.file("a.xlsx", book.xlsx()))
+                        .contract())
+                .formulas();
+
+        assertThat(formulas).endsWith("[left] = [received] - [used]").hasSize(isSum ? 2 : 1);
+        assertThat(formulas.contains("[1030] = SUM([1010], [1020])")).isEqualTo(isSum);
+    }
+
+    @Test
     void takesTheFormulasOfCellsAndDoesNotAddWhatTheyDivide() throws IOException {
         WrittenBook book = new WrittenBook()
                 .sheet("1")

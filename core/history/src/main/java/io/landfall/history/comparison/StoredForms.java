@@ -3,6 +3,7 @@ package io.landfall.history.comparison;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.reading.check.FormCells;
+import io.landfall.rows.batch.TypedBatch;
 import io.landfall.rows.stored.Block;
 import io.landfall.rows.stored.Cells;
 import io.landfall.rows.stored.Micros;
@@ -16,21 +17,36 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Collects the stored rows of a file as forms: one for each period and title, with all its sections. */
-final class StoredForms {
+public final class StoredForms {
     private final RowShape shape;
     private final FormFormulas formulas;
     private final Map<Key, Map<String, FormCells.Line>> forms = new LinkedHashMap<>();
 
     private record Key(long time, String title) {}
 
-    StoredForms(RowShape shape, FormFormulas formulas) {
+    public StoredForms(RowShape shape, FormFormulas formulas) {
         this.shape = shape;
         this.formulas = formulas;
     }
 
-    void add(Block block) {
+    /** Takes rows from a part. */
+    public void add(Block block) {
+        add(block, block.rowNumbers());
+    }
+
+    /** Takes rows that are not stored yet. */
+    public void add(TypedBatch batch) {
+        add(
+                shape.block(batch),
+                IntStream.range(0, batch.selected())
+                        .mapToLong(n -> batch.rowNumber(batch.selectedRow(n)))
+                        .toArray());
+    }
+
+    private void add(Block block, long[] rowNumbers) {
         DatasetContract contract = formulas.rules().contract();
         List<String> numbers = FormFormulas.numbers(contract);
         List<Cells> values = shape.cells(block, numbers);
@@ -47,11 +63,11 @@ final class StoredForms {
             }
             String line = formulas.declared(MonthSums.unit(names, row));
             forms.computeIfAbsent(new Key(times[row], MonthSums.unit(titles, row)), any -> new HashMap<>())
-                    .merge(line, new FormCells.Line(block.rowNumbers()[row], figures), FormCells.Line::and);
+                    .merge(line, new FormCells.Line(rowNumbers[row], figures), FormCells.Line::and);
         }
     }
 
-    List<FormCells> result(long rejected) {
+    public List<FormCells> result(long rejected) {
         List<FormCells> all = new ArrayList<>();
         forms.forEach((key, lines) -> all.add(new FormCells(
                 Optional.of(key.time())

@@ -50,6 +50,11 @@ public final class FormChecks {
         this.readWith = readWith;
     }
 
+    /** Whether the files of a contract get these checks. */
+    public static boolean applyUnder(DatasetContract contract) {
+        return FormFormulas.areIn(contract) && !contract.readsOnlyDeclared();
+    }
+
     /** The checks of a file's forms, given those in its sender's other files. */
     public List<Check> of(List<FormCells> own, List<FormCells> others) {
         Map<Optional<YearMonth>, List<FormCells>> byMonth =

@@ -12,12 +12,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the sums, differences and ratios that the figures of some forms prove, among their lines or among their columns. An equation
  * must hold in most samples, and with more digits than chance explains. So "of which" lines that give only a part of a total prove none.
+ * Nor do figures that rise evenly, as invented ones often do.
  */
 public final class ProvenFormulas {
     private static final int MAX_SIGNED_TERMS = 6;
@@ -30,6 +35,7 @@ public final class ProvenFormulas {
         private final String name;
         private final int indent;
         private final boolean isPart;
+        private final boolean isTotal;
         private final double[] values;
         private final double[] errors;
 
@@ -39,6 +45,7 @@ public final class ProvenFormulas {
             this.name = FormulaText.bracketed(name);
             this.indent = indent;
             this.isPart = Vocabulary.starts(Vocabulary.Meaning.PART, label);
+            this.isTotal = Vocabulary.occursIn(Vocabulary.Meaning.TOTAL, label);
             this.values = figures.stream().mapToDouble(BigDecimal::doubleValue).toArray();
             this.errors = figures.stream()
                     .mapToDouble(figure -> figure.signum() == 0 ? 0 : FormArithmetic.error(figure, digits))
@@ -57,17 +64,32 @@ public final class ProvenFormulas {
 
     /** The sums and differences of neighbours. Each one hides its parts, so that totals become the neighbours of other totals. */
     public List<String> sums() {
+        return sums(term -> true);
+    }
+
+    /** Those of the {@link #sums} whose line is called a total, or has "of which" or indented lines below it. */
+    public List<String> sumsOfTotals() {
+        return sums(term -> term.isTotal
+                || terms.stream()
+                        .skip(terms.indexOf(term) + 1L)
+                        .limit(1)
+                        .anyMatch(next -> next.isPart || next.indent > term.indent));
+    }
+
+    private List<String> sums(Predicate<Term> mayBeTotal) {
         List<Term> open = new ArrayList<>(terms);
         Map<Term, String> found = new HashMap<>();
         // A total above its parts comes first: read upwards, its last part would be a difference.
         for (int at = open.size() - 1; at >= 0; at--) {
             Term total = open.get(at);
             List<Term> below = open.subList(at + 1, open.size());
-            sum(total, below, true).ifPresent(formula -> found.put(total, formula));
+            if (mayBeTotal.test(total)) {
+                sum(total, below, true).ifPresent(formula -> found.put(total, formula));
+            }
         }
         Collections.reverse(open);
         for (Term total : terms) {
-            if (open.contains(total) && !found.containsKey(total)) {
+            if (mayBeTotal.test(total) && open.contains(total) && !found.containsKey(total)) {
                 List<Term> above = open.subList(open.indexOf(total) + 1, open.size());
                 sum(total, above, false).ifPresent(formula -> found.put(total, formula));
             }
@@ -110,6 +132,7 @@ public final class ProvenFormulas {
     private Optional<String> signed(Term total, List<Term> parts, boolean onlyAdds) {
         boolean maySubtract =
                 !onlyAdds && parts.size() <= MAX_SIGNED_TERMS && parts.stream().allMatch(Term::isUsed);
+        List<Term> run = Stream.concat(Stream.of(total), parts.stream()).toList();
         for (int signs = 0; signs < (maySubtract ? (1 << parts.size()) - 1 : 1); signs++) {
             List<Term> added = new ArrayList<>();
             List<Term> subtracted = new ArrayList<>();
@@ -126,7 +149,8 @@ public final class ProvenFormulas {
                                             .sum(),
                             at -> parts.stream()
                                     .mapToDouble(term -> term.errors[at])
-                                    .sum())
+                                    .sum(),
+                            at -> risesEvenly(run, at))
                     && parts.stream().filter(Term::isUsed).count() > 1) {
                 return Optional.of(
                         signs == 0
@@ -135,6 +159,17 @@ public final class ProvenFormulas {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether each figure of a sample is the same step from the one before. Any 50, 100, 150, 200 has 200 = 100 + 150 - 50. */
+    private static boolean risesEvenly(List<Term> run, int sample) {
+        return IntStream.range(2, run.size()).allMatch(at -> {
+            Term first = run.get(at - 2);
+            Term middle = run.get(at - 1);
+            Term last = run.get(at);
+            return Math.abs(first.values[sample] - 2 * middle.values[sample] + last.values[sample])
+                    <= first.errors[sample] + 2 * middle.errors[sample] + last.errors[sample];
+        });
     }
 
     private String joined(List<Term> some, String sign) {
@@ -153,7 +188,7 @@ public final class ProvenFormulas {
                     IntToDoubleFunction error =
                             at -> (factor * top.errors[at] + Math.abs(ratio.values[at]) * bottom.errors[at])
                                     / Math.abs(bottom.values[at]);
-                    if (!top.equals(bottom) && proves(ratio, value, error)) {
+                    if (!top.equals(bottom) && proves(ratio, value, error, at -> false)) {
                         found.add(ratio.name + " = " + top.name + " / " + bottom.name
                                 + (factor == 1 ? "" : " * " + factor));
                     }
@@ -163,8 +198,9 @@ public final class ProvenFormulas {
         return found.stream().filter(any -> found.size() == 1).findFirst();
     }
 
-    /** A quarter of the samples may have mistakes. A figure that repeats proves nothing new. */
-    private static boolean proves(Term target, IntToDoubleFunction value, IntToDoubleFunction error) {
+    /** A quarter of the samples may have mistakes. A figure that repeats proves nothing new, nor does a trivial sample. */
+    private static boolean proves(
+            Term target, IntToDoubleFunction value, IntToDoubleFunction error, IntPredicate isTrivial) {
         Map<Double, Double> digits = new HashMap<>();
         int matches = 0;
         int mistakes = 0;
@@ -176,7 +212,9 @@ public final class ProvenFormulas {
             double difference = Math.abs(figure - value.applyAsDouble(at));
             if (Double.isFinite(difference) && difference <= target.errors[at] + error.applyAsDouble(at)) {
                 matches++;
-                digits.put(figure, Math.log10(Math.abs(figure) / 2 / Math.max(difference, target.errors[at])));
+                if (!isTrivial.test(at)) {
+                    digits.put(figure, Math.log10(Math.abs(figure) / 2 / Math.max(difference, target.errors[at])));
+                }
             } else {
                 mistakes++;
             }

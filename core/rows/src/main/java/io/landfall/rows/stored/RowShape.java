@@ -256,6 +256,11 @@ public final class RowShape {
                 .isPresent();
     }
 
+    /** The rows of a batch that would be stored. */
+    public Block block(TypedBatch batch) {
+        return block(batch, batch.selection(), batch.selected());
+    }
+
     /** The first so many of some rows of a batch. */
     Block block(TypedBatch batch, int[] rows, int size) {
         return new Block(

@@ -32,7 +32,7 @@ public final class SummariseRows {
 
     public void add(TypedBatch batch) {
         if (batch.selected() > 0) {
-            Block block = shape.block(batch, batch.selection(), batch.selected());
+            Block block = shape.block(batch);
             add(block);
             if (hasEdges) {
                 addEdges(batch, shape.times(block));

@@ -72,7 +72,7 @@ public final class CheckedForms {
         this.yearToDate = formulas.rules().measures().stream()
                 .filter(measure -> measure.isYearToDate() && !isForm)
                 .toList();
-        this.applies = !(formulas.all().isEmpty() && yearToDate.isEmpty()) && !contract.readsOnlyDeclared();
+        this.applies = FormChecks.applyUnder(contract) || (!yearToDate.isEmpty() && !contract.readsOnlyDeclared());
     }
 
     /** Whether ledger entries may have such checks. */

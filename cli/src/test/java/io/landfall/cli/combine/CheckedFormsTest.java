@@ -1,0 +1,81 @@
+package io.landfall.cli.combine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.landfall.cli.context.ToolContext;
+import io.landfall.cli.context.VerbLine;
+import io.landfall.cli.contracts.TryCommand;
+import io.landfall.deployer.terminal.Terminal;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CheckedFormsTest {
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void combineAndTryNameTheWrongCellsOfFormsInTheSameWords() throws IOException {
+        String form = """
+                Depot: %s
+                Period: %s 2026
+
+                Indicator;Line code;This month;Year to date
+                Wages;10;%d;%d
+                Fuel;20;4017;%d
+                Total;30;%d;%d
+                """;
+        file("a.csv", form.formatted("East", "January", 1203, 1203, 4017, 5220, 5220));
+        file("b.csv", form.formatted("West", "January", 2950, 2950, 4017, 6967, 6967));
+        file("c.csv", form.formatted("East", "February", 1311, 2514, 8034, 5328, 10_548));
+        combine(0, "in", "--out", "all.csv", "--strict", "--save-contract", "costs.odcs.yaml");
+        file("d.csv", form.formatted("West", "February", 3100, 6550, 8034, 7117, 14_584));
+        file("e.csv", form.formatted("East", "March", 1400, 3914, 12_051, 6417, 15_965));
+        String year = "cell D5 (\"Wages, 10\", \"Year to date\") has 6550, but the periods of this year give 6050";
+        String sum = "cell C7 (\"Total, 30\", \"This month\") has 6417, but its parts give 5417";
+
+        combine(3, "in", "--out", "later.csv", "--strict", "--contract", "costs.odcs.yaml");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains(year, sum);
+
+        assertThat(tried("in/e.csv", "in/d.csv", "in/c.csv", "in/b.csv", "in/a.csv"))
+                .containsSubsequence("e.csv", sum, "d.csv", year, "c.csv")
+                .doesNotContain("it needs the form");
+        assertThat(tried("in/d.csv", "in/a.csv", "--json"))
+                .contains("\"year-to-date\",\"state\":\"not-checked\",\"detail\":\"it needs the form for January 2026");
+    }
+
+    private void file(String name, String content) throws IOException {
+        Files.writeString(Files.createDirectories(root.resolve("in")).resolve(name), content);
+    }
+
+    private ToolContext context() {
+        out.reset();
+        return new ToolContext(root, root, root, "", printed, printed, Clock.systemUTC(), false);
+    }
+
+    private void combine(int exitCode, String... arguments) {
+        int code = VerbLine.literal(new CombineCommand(
+                        context(), new Terminal(printed, printed, false, false), new ByteArrayInputStream(new byte[0])))
+                .execute(arguments);
+        assertThat(code).as(() -> out.toString(StandardCharsets.UTF_8)).isEqualTo(exitCode);
+    }
+
+    private String tried(String... arguments) {
+        int code = VerbLine.literal(new TryCommand(context()))
+                .execute(Stream.concat(Stream.of("costs.odcs.yaml"), Stream.of(arguments))
+                        .toArray(String[]::new));
+        assertThat(code).as(() -> out.toString(StandardCharsets.UTF_8)).isZero();
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}
