@@ -4,6 +4,7 @@ import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.contract.answer.Replacing;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.internal.columns.LineChanges;
 import io.landfall.contract.internal.history.Doubt;
 import io.landfall.contract.internal.history.FileStatus;
 import io.landfall.contract.internal.history.Span;
@@ -103,11 +104,11 @@ public final class SenderFiles {
                         .allMatch(slice -> slice.sender().equals(sender.id()));
     }
 
-    /** What a column of the dataset means, and whatever involves files of others, is the owner's to decide. */
+    /** What a column of the dataset means, which lines its form has, and whatever involves files of others, is the owner's to decide. */
     private boolean isForSender(Transaction transaction, Question question) {
         return switch (question.kind()) {
-            case CHARSET, HEADER, UNNAMED_FIELD, DECIMAL, DATE_ORDER, TOTAL, SECOND_TABLE, LIST, UNSEEN_ROWS, SHEET ->
-                true;
+            case CHARSET, HEADER, UNNAMED_FIELD, DECIMAL, DATE_ORDER, TOTAL, LIST, UNSEEN_ROWS, SHEET -> true;
+            case SECOND_TABLE -> !LineChanges.areOfferedBy(question);
             case COLUMN, UNIT, PERCENT, UNUSUAL, FOREIGN_ROWS -> false;
             case SAME_ROWS -> state(transaction, question.scope()).isPresent();
             case REPLACES ->

@@ -10,6 +10,7 @@ import io.landfall.contract.dataset.ReadingRules.Percent;
 import io.landfall.contract.internal.mark.Mark;
 import io.landfall.contract.internal.runtime.Resources;
 import io.landfall.contract.internal.summary.FormSections;
+import io.landfall.contract.internal.summary.FormVersions;
 import io.landfall.contract.internal.title.TitleCell;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
@@ -130,6 +131,14 @@ public final class ContractKeys {
                     {"type": "array", "minItems": 2, "maxItems": 30, "items": {"$ref": "#/$defs/FormSection"}}""", "The tables of a [fixed form](reports/fixed-forms.md) that has several.")
             .onChange(OnChange.KEEP_ROWS);
 
+    public static final ContractKey<FormVersions> FORM_VERSIONS = ContractKey.ofDataset(
+                    FormVersions.PROPERTY, FormVersions.NONE, FormVersionsParser::read)
+            .withSchema(
+                    """
+                    {"type": "array", "maxItems": 200, "items": {"$ref": "#/$defs/FormVersion"}}""",
+                    "The lines of a fixed form that [not all files have](reports/form-versions.md), or that have other names.")
+            .onChange(OnChange.KEEP_ROWS);
+
     public static final ContractKey<Map<String, Boolean>> FROM_SECTION = ContractKey.ofColumn(
                     "landfall.fromSection", ContractKeys::takesSection)
             .withSchema("""
@@ -152,6 +161,7 @@ public final class ContractKeys {
             FROM_TITLE,
             MARKS,
             FORM_SECTIONS,
+            FORM_VERSIONS,
             FROM_SECTION);
 
     /** The keys that say where the values of a column come from. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param subject what it is about, such as the name of a column; may be empty
  * @param scope a hash of the file's header, or of whatever else limits the files that one answer fits
- * @param choices two or three; "yes" stands before "no", and otherwise the likeliest is first
+ * @param choices at least two, of which an event has the first four; "yes" stands before "no", and otherwise the likeliest is first
  * @param recommendation the index of the recommended choice; -1 if none is safe to take without a person
  */
 public record Question(

@@ -4,7 +4,9 @@ import io.landfall.contract.dataset.DatasetContract;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** The days that the rows of a file are likely to have, by the most exact date in the names of the file and its folders. */
@@ -30,8 +32,11 @@ public record NamedPeriod(LocalDate first, LocalDate last) {
 
     /** Whether a day lies in the period of a path; never if it has none, or if the contract takes no such evidence. */
     public static Predicate<LocalDate> containing(DatasetContract contract, String path) {
+        // Most files never ask, and a form asks for many days.
+        Map<String, Optional<NamedPeriod>> parsed = new ConcurrentHashMap<>();
         return day -> contract.grows()
-                && of(path).filter(period -> !day.isBefore(period.first) && !day.isAfter(period.last))
+                && parsed.computeIfAbsent(path, NamedPeriod::of)
+                        .filter(period -> !day.isBefore(period.first) && !day.isAfter(period.last))
                         .isPresent();
     }
 }

@@ -1,15 +1,18 @@
 package io.landfall.reading.form;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormVersions;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Lines;
+import io.landfall.contract.reading.Question;
 import io.landfall.contract.total.UnitTotals;
 import io.landfall.format.record.Grid;
 import io.landfall.format.record.Row;
@@ -18,14 +21,11 @@ import io.landfall.format.value.Vocabulary;
 import io.landfall.format.value.Vocabulary.Meaning;
 import io.landfall.reading.decision.Decisions;
 import io.landfall.reading.decision.Terms;
-import io.landfall.reading.question.LineQuestions;
 import io.landfall.reading.row.CellKind;
 import io.landfall.reading.row.Frame;
 import io.landfall.reading.row.RowShape;
 import io.landfall.reading.row.UnitRows;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,11 +103,13 @@ public final class FormLines {
     }
 
     /**
-     * Asks if the rows of a form have other lines than its contract.
+     * Asks if the rows of a form have other lines than its contract expects from that sender and period.
      *
      * @param body the rows together with what is left out: a line without figures may look like a heading
+     * @param titles the values from the title, which has the sender and the period
      */
-    public static void check(Grid body, Grid data, int[] columnOfField, Terms terms) throws IOException {
+    public static void check(Grid body, Grid data, int[] columnOfField, Map<String, String> titles, Terms terms)
+            throws IOException {
         DatasetContract contract = terms.contract();
         Optional<FixedForm> form = TotalRules.of(contract).form();
         if (form.isEmpty()
@@ -125,14 +127,22 @@ public final class FormLines {
         }
         List<String> lines = rows.stream().map(row -> name(row, naming)).toList();
         if (!form.get().lines().isEmpty()) {
-            compare(
-                    form.get().lines(),
-                    rows.stream()
-                            .filter(row -> row.filled() > 1)
-                            .map(row -> name(row, naming))
-                            .toList(),
-                    first(body).map(row -> name(row, naming)).toList(),
-                    terms);
+            FormVersions versions = contract.get(ContractKeys.FORM_VERSIONS);
+            Optional<Question> question = new LineDifferences(
+                            contract,
+                            form.get(),
+                            FormOrigin.of(titles, terms),
+                            columnOfField,
+                            rows.stream()
+                                    .map(row -> new LineDifferences.Named(versions.declared(name(row, naming)), row))
+                                    .toList(),
+                            first(body)
+                                    .map(row -> versions.declared(name(row, naming)))
+                                    .toList())
+                    .question();
+            if (question.isPresent()) {
+                terms.decisions().confirms(question.get());
+            }
         } else if (contract.grows() && !lines.isEmpty()) {
             terms.decisions()
                     .need(new Growth(
@@ -152,42 +162,5 @@ public final class FormLines {
 
     private static Stream<Row> first(Grid grid) throws IOException {
         return grid.first(5 * UnitTotals.MAX_UNITS, Integer.MAX_VALUE).stream();
-    }
-
-    private static void compare(List<String> declared, List<String> filled, List<String> all, Terms terms)
-            throws UnreadableFileException {
-        List<String> added = without(filled, declared);
-        List<String> missing = without(declared, all);
-        List<String> keys = filled.stream().map(FixedForm::key).toList();
-        List<String> twice = filled.stream()
-                .filter(line -> Collections.frequency(keys, FixedForm.key(line)) > 1)
-                .distinct()
-                .toList();
-        List<Message> differences = new ArrayList<>();
-        if (!added.isEmpty()) {
-            differences.add(Message.of("lines.new").with("lines", Decisions.listed(added)));
-        }
-        if (!missing.isEmpty()) {
-            differences.add(Message.of("lines.missing").with("lines", Decisions.listed(missing)));
-        }
-        if (!twice.isEmpty()) {
-            differences.add(Message.of("lines.twice").with("lines", Decisions.listed(twice)));
-        }
-        if (differences.isEmpty()) {
-            return;
-        }
-
-        boolean isOtherForm = 2 * added.size() > filled.size() && 2 * missing.size() > declared.size();
-        List<String> differing = Stream.of(added, missing, twice)
-                .map(lines -> FixedForm.key(lines.toString()))
-                .toList();
-        terms.decisions().confirms(LineQuestions.formLines(differing, differences, isOtherForm));
-    }
-
-    private static List<String> without(List<String> lines, List<String> others) {
-        Set<String> keys = others.stream().map(FixedForm::key).collect(Collectors.toSet());
-        return lines.stream()
-                .filter(line -> !keys.contains(FixedForm.key(line)))
-                .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.landfall.reading.layout;
 
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.internal.mark.Mark;
+import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Fields;
 import io.landfall.contract.reading.LeftOut;
@@ -203,7 +204,11 @@ public final class TableFinder {
         Lines lines = reading.account().lines(frame);
         Grid rows = withoutSkipped(records, lines);
         UnreadValues.check(rows, frame, columns.ofField(), terms);
-        FormLines.check(records, rows, columns.ofField(), terms);
+        // A form needs its sender and period to know its lines. Other tables ask about their titles last.
+        Optional<Map<String, String>> titles = TotalRules.of(contract).form().isPresent()
+                ? Optional.of(TitleColumns.values(PeriodAbove.titles(frame), terms))
+                : Optional.empty();
+        FormLines.check(records, rows, columns.ofField(), titles.orElse(Map.of()), terms);
         PeriodAbove.note(frame, decisions);
         List<Integer> filled = WrittenOnce.settle(frame, lines, field -> columns.ofField()[field] >= 0, decisions);
         RowLengths lengths = new RowLengths(frame, shape, columns.ofField(), contract.columns());
@@ -235,7 +240,7 @@ public final class TableFinder {
                 reading.total(),
                 sampled);
         return CrossTable.pinned(contract, frame, table)
-                .withTitles(TitleColumns.values(PeriodAbove.titles(frame), terms));
+                .withTitles(titles.isPresent() ? titles.get() : TitleColumns.values(PeriodAbove.titles(frame), terms));
     }
 
     private static Grid withoutLast(Grid body, Row[] last) {

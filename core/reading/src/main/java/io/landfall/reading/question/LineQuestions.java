@@ -1,12 +1,22 @@
 package io.landfall.reading.question;
 
+import io.landfall.contract.internal.columns.LineChanges;
+import io.landfall.contract.internal.columns.LineChanges.Added;
+import io.landfall.contract.internal.columns.LineChanges.Way;
 import io.landfall.contract.message.Message;
+import io.landfall.contract.message.Phrases;
 import io.landfall.contract.reading.Question;
+import io.landfall.contract.reading.Question.Choice;
 import io.landfall.contract.reading.Question.Kind;
 import io.landfall.reading.decision.Decisions;
 import java.math.BigDecimal;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Questions about which lines of a table are rows. A {@code scope} is that of the table's header. */
 public final class LineQuestions {
@@ -16,6 +26,8 @@ public final class LineQuestions {
 
     /** The answer that a file is stored as it was read. */
     public static final String AS_IS = "as-is";
+
+    private static final int MAX_RENAMED = 8;
 
     private LineQuestions() {}
 
@@ -151,7 +163,53 @@ public final class LineQuestions {
     /** About a fixed form with other lines than its contract. The {@code keys} identify the differences. */
     public static Question formLines(List<String> keys, List<Message> differences, boolean isOtherForm) {
         Message text = Message.of("lines.differ").with("differences", Message.all(differences));
-        return Entry.of(Kind.SECOND_TABLE, "lines", Decisions.scope(keys), text).asItIs(!isOtherForm);
+        return Entry.of(Kind.SECOND_TABLE, LineChanges.SUBJECT, Decisions.scope(keys), text)
+                .asItIs(!isOtherForm);
+    }
+
+    /** The same question with answers that change the form. An event has room for four, so storing the file as it is may come last. */
+    public static Question withLineChanges(Question formLines, Map<Way, LineChanges> changes, Way likeliest) {
+        List<Choice> choices = new ArrayList<>();
+        changes.forEach((way, change) -> choices.add(
+                way == likeliest ? 0 : choices.size(), new Choice(change.value(way), inWords(way, change))));
+        choices.addAll(formLines.choices());
+        if (changes.size() == Way.values().length) {
+            Collections.swap(choices, changes.size(), changes.size() + 1);
+        }
+        return formLines.withChoices(choices);
+    }
+
+    private static Message inWords(Way way, LineChanges change) {
+        Message added =
+                Decisions.listed(change.added().stream().map(Added::line).toList());
+        List<Message> words = new ArrayList<>();
+        if (way == Way.RENAME) {
+            words.add(Phrases.first(
+                    change.renamed().stream()
+                            .map(pair -> Message.of("lines.rename")
+                                    .with("name", Decisions.shown(pair.name()))
+                                    .with("line", Decisions.shown(pair.line())))
+                            .toList(),
+                    MAX_RENAMED));
+        }
+        if (way == Way.OWN) {
+            words.add(Message.of("lines.own").with("lines", added));
+        } else if (!change.added().isEmpty()) {
+            words.add(
+                    change.month().isEmpty()
+                            ? Message.of("lines.add").with("lines", added)
+                            : Message.of("lines.add-from")
+                                    .with("lines", added)
+                                    .with("month", YearMonth.parse(change.month())));
+        }
+        List<String> totals = change.added().stream()
+                .flatMap(line -> Stream.concat(line.plus().stream(), line.minus().stream()))
+                .distinct()
+                .toList();
+        if (!totals.isEmpty()) {
+            words.add(Message.of("lines.included").with("totals", Decisions.listed(totals)));
+        }
+        return Message.all(words);
     }
 
     /**

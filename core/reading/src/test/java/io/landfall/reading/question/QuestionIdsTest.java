@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.ColumnType;
+import io.landfall.contract.internal.columns.LineChanges;
+import io.landfall.contract.internal.columns.LineChanges.Way;
 import io.landfall.contract.internal.recording.TimeBase.Unit;
 import io.landfall.contract.internal.series.SeriesRules.DateSource;
 import io.landfall.contract.message.Message;
@@ -14,6 +16,7 @@ import io.landfall.contract.reading.Question.Choice;
 import io.landfall.reading.question.LineQuestions.Lines;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +85,14 @@ class QuestionIdsTest {
         has(
                 LineQuestions.formLines(List.of("a", "b", ""), List.of(ANY), false),
                 "second-table:lines@911169ddaaf1 *keep refuse");
+        LineChanges none = new LineChanges("", "", "", List.of(), List.of());
+        String json = "{\"added\":[],\"column\":\"\",\"month\":\"\",\"renamed\":[],\"sender\":\"\"}";
+        has(
+                LineQuestions.withLineChanges(
+                        LineQuestions.formLines(List.of("a", "b", ""), List.of(ANY), false),
+                        new EnumMap<>(Map.of(Way.ADD, none, Way.OWN, none, Way.RENAME, none)),
+                        Way.OWN),
+                "second-table:lines@911169ddaaf1 *own # add # rename # refuse keep".replace("#", json));
         has(
                 LineQuestions.markedStart(3, "", "", List.of("a", "b"), true, true),
                 "second-table:start@0d88ee266229 *keep refuse leave-out");

@@ -103,7 +103,7 @@ public final class SplitReader implements BatchReader {
 
     private static BatchReader arranged(RangeContext context, BatchPool pool, Unpivoted.Opener records)
             throws IOException {
-        return Unpivoted.of(context, pool, wide -> FilledDown.of(wide, pool, records));
+        return RenamedLines.of(Unpivoted.of(context, pool, wide -> FilledDown.of(wide, pool, records)), context);
     }
 
     private static BatchReader records(RangeContext context, Container container, BatchPool pool) throws IOException {

@@ -45,6 +45,7 @@ public final class AnswerQuestion implements Handler {
     private final CommandLog commands;
     private final AnswerReading reading;
     private final AnswerColumns columns;
+    private final AnswerLines lines;
     private final AnswerDoubt doubts;
 
     public AnswerQuestion(JobContracts contracts, Hdfs hdfs, KeepAnswers kept, ClaimEach each, Clock clock) {
@@ -54,6 +55,7 @@ public final class AnswerQuestion implements Handler {
         this.commands = new CommandLog(hdfs);
         this.reading = new AnswerReading(contracts, hdfs, kept, each);
         this.columns = new AnswerColumns(contracts, hdfs, kept, reading, clock);
+        this.lines = new AnswerLines(hdfs, reading, clock);
         this.doubts = new AnswerDoubt(hdfs, kept, clock);
     }
 
@@ -78,6 +80,10 @@ public final class AnswerQuestion implements Handler {
         if (AnswerColumns.takes(order)) {
             Planning<AnswerColumns.Plan> plan = () -> columns.plan(order, ofAllFiles.plan());
             return columns.carryOut(order, commands.once(id, "columns", AnswerColumns.Plan.class, plan));
+        }
+        if (AnswerLines.takes(order)) {
+            Planning<AnswerLines.Plan> plan = () -> lines.plan(order, ofAllFiles.plan());
+            return lines.carryOut(order, commands.once(id, "lines", AnswerLines.Plan.class, plan));
         }
         if (commands.read(id, "plan", AnswerReading.Plan.class).isEmpty() && doubts.takes(order)) {
             Version asked = commands.once(id, "doubt", Version.class, () -> resolveInHistory(order));

@@ -63,6 +63,11 @@ public final class ClosedRules {
             differences.add(Message.of("closing.rules.counting"));
         }
         List<String> others = new ArrayList<>(HarmlessSettings.otherDifferences(old, now));
+        if (before.form().isPresent()
+                && after.form().isPresent()
+                && AddedLines.areTheOnlyChange(before.form().get(), after.form().get())) {
+            others.removeIf(path -> path.startsWith(".overview.summaries.form."));
+        }
         for (Column column : old.columns()) {
             if (!keepsValues(column, now)) {
                 differences.add(Message.of("closing.rules.column").with("column", column.title()));
