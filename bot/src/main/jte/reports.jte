@@ -6,6 +6,7 @@
 @import io.landfall.contract.command.Argument
 @import io.landfall.contract.event.EventData.Dataset
 @import io.landfall.contract.event.EventData.Document
+@import io.landfall.contract.form.saved.FormVersion
 @import java.util.List
 @import java.util.Optional
 @param Texts texts
@@ -15,6 +16,7 @@
 @param int next
 @param Optional<Dataset> only
 @param boolean hasContract
+@param List<FormVersion> forms
 @param List<Dataset> datasets
 @template.layout(texts = texts, person = person, title = texts.get("reports"), assets = List.of("forms.js", "forms.css"), content = @`
   !{String name = only.map(Dataset::dataset).orElse("");}
@@ -27,6 +29,13 @@
     <form class="drop" data-send="/reports">
       @if(only.isPresent())
         <input type="hidden" name="dataset" value="${name}">
+        @if(!forms.isEmpty())
+          <label>${texts.get("report")}
+            <select name="form">
+              <option value="">${texts.get("forms.default")}</option>
+              @for(FormVersion form : forms)<option value="${form.form()}">${form.title()}</option>@endfor
+            </select></label>
+        @endif
       @else
         <label>${texts.get("upload.dataset")}
           <select name="dataset">

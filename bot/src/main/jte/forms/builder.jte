@@ -12,8 +12,9 @@
 @param Person person
 @param BuilderView view
 @param boolean hasNewSettings
+@param boolean isReport
 !{String home = "/datasets/" + view.contract().dataset(); String title = view.saved().map(FormVersion::title).orElse(texts.get("forms.build"));}
-!{FormSchedule schedule = view.schedule(); ScheduleFields times = ScheduleFields.of(schedule.cron());}
+!{FormSchedule schedule = view.schedule(); ScheduleFields times = ScheduleFields.of(schedule);}
 @template.layout(texts = texts, person = person, title = title, assets = List.of("builder.js", "editor.css", "formulas.css", "forms.css"), content = @`
   @template.dataset.tabs(texts = texts, dataset = view.contract().dataset(), title = view.contract().title(), current = "reports", isBelow = true)
   <h1><bdi>${title}</bdi></h1>
@@ -63,11 +64,15 @@
       <h2>${texts.get("forms.when")}</h2>
       <div class="panel">
         <div class="fields">
-          <label>${texts.get("forms.every")}<select name="every">@template.editor.options(view.choices("every", ScheduleFields.EVERY), times.every())</select></label>
+          <label class="whole">${texts.get("forms.every")}<select name="every">@template.editor.options(view.choices("every", ScheduleFields.EVERY), times.every())</select></label>
+          @if(view.saved().filter(FormVersion::hasOnlyMarks).isPresent())
+            <label class="whole" data-if="every=^(?!change|closing)">${texts.get("forms.place")}<select name="place">@template.editor.options(view.choices("place", List.of(ScheduleFields.ADDED, ScheduleFields.STANDARD)), isReport ? ScheduleFields.STANDARD : ScheduleFields.ADDED)</select></label>
+          @endif
+          <p class="whole hint" data-if="every=change|closing">${texts.get("forms.occasion.hint")}</p>
           <label data-if="every=month|quarter|year">${texts.get("forms.day")}<select name="day">@for(int day = 1; day <= 28; day++)<option selected="${day == times.day()}">${day}</option>@endfor</select></label>
           <label data-if="every=week">${texts.get("forms.weekday")}<select name="weekday">@for(int day = 1; day <= 7; day++)<option value="${day}" selected="${day == times.weekday()}">${ScheduleFields.nameOf(day, texts)}</option>@endfor</select></label>
-          <label data-if="every=^(?!never)">${texts.get("forms.time")}<input type="time" name="time" value="${times.time().toString()}"></label>
-          <label data-if="every=^(?!never)">${texts.get("forms.zone")}<select name="zone">@if(!schedule.cron().isEmpty())<option>${schedule.zone().getId()}</option>@endif</select></label>
+          <label data-if="every=day|week|month|quarter|year">${texts.get("forms.time")}<input type="time" name="time" value="${times.time().toString()}"></label>
+          <label data-if="every=day|week|month|quarter|year">${texts.get("forms.zone")}<select name="zone">@if(!schedule.cron().isEmpty())<option>${schedule.zone().getId()}</option>@endif</select></label>
           <label class="whole" data-if="every=^(?!never)">${texts.get("forms.addresses")}<input type="text" inputmode="email" name="addresses" value="${String.join(", ", schedule.recipients().addresses())}">
             @if(!view.hasMail())${texts.get("forms.no-mail")}@endif</label>
         </div>

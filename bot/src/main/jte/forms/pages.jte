@@ -1,3 +1,4 @@
+@import io.landfall.bot.page.form.ScheduleFields
 @import io.landfall.bot.state.person.Person
 @import io.landfall.bot.report.ReportRequests
 @import io.landfall.bot.report.Reports
@@ -20,7 +21,8 @@
 @template.layout(texts = texts, person = person, title = form.title(), assets = List.of("forms.js", "editor.css", "forms.css"), content = @`
   @template.dataset.tabs(texts = texts, dataset = contract.dataset(), title = contract.title(), current = "reports", isBelow = true)
   <h1><bdi>${form.title()}</bdi></h1>
-  @if(isReport)<p>${texts.get("forms.is-report")}</p>@endif
+  <p id="occasion">${isReport ? texts.get("forms.is-report") : texts.get("forms.is-added", ScheduleFields.describe(form.schedule(), texts))}
+    <a class="senders" href="${home}/forms/${form.form()}">${texts.get("forms.when")}</a></p>
   <p class="actions">
     <label class="button senders">${texts.get("forms.upload")}<input type="file" accept=".docx,.xlsx" data-form="${home}/forms/${form.form()}" data-wait="${texts.get("forms.checking")}"></label>
     @if(form.files().contains(FormColumns.FILE))

@@ -1,4 +1,9 @@
+@import io.landfall.bot.page.form.ScheduleFields
 @import io.landfall.bot.text.Texts
 @param Texts texts
 @param String dataset
 <label class="button senders">${texts.get("forms.own")}<input id="own-form" type="file" accept=".docx,.xlsx" data-form="/datasets/${dataset}/marks" data-wait="${texts.get("forms.checking")}"></label>
+<select id="own-place" class="senders" aria-label="${texts.get("forms.place")}">
+  <option value="${ScheduleFields.ADDED}">${texts.get("forms.place.added")}</option>
+  <option value="${ScheduleFields.STANDARD}">${texts.get("forms.place.standard")}</option>
+</select>

@@ -1,5 +1,7 @@
 package io.landfall.bot.report;
 
+import io.landfall.totals.report.PeriodCommands;
+import java.util.Optional;
 import io.landfall.bot.page.server.WebCommands;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
@@ -12,7 +14,7 @@ import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.json.Json;
 import java.util.List;
 
-/** Who gets the scheduled reports of saved forms. They are noted when one is requested, so that delivering it needs no HDFS. */
+/** Who gets the automatic reports of saved forms. They are noted when one is requested, so that delivering it needs no HDFS. */
 public final class FormRecipients {
     private static final Recipients SUBSCRIBERS = new Recipients(true, List.of(), List.of());
 
@@ -39,7 +41,8 @@ public final class FormRecipients {
      */
     public Recipients of(Transaction transaction, EventData.ReportReady report) {
         String command = report.commandId().orElse("");
-        if (!command.startsWith(FormSchedule.COMMAND_PREFIX)) {
+        if (!command.startsWith(FormSchedule.COMMAND_PREFIX)
+                && !command.startsWith(PeriodCommands.prefix(report.dataset(), Optional.of(report.form())))) {
             return command.startsWith(WebCommands.ID_PREFIX) && report.file().isEmpty() && !isOfContract(report)
                     ? new Recipients(false, List.of(), List.of())
                     : SUBSCRIBERS;

@@ -1,5 +1,7 @@
 package io.landfall.bot.report;
 
+import java.util.stream.Stream;
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.bot.chat.command.BotCommand;
 import io.landfall.bot.chat.command.ButtonAction;
 import io.landfall.bot.chat.command.ButtonCall;
@@ -27,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** {@code /report}: offers the datasets, or asks for the report of one; its buttons do the same. */
+/** {@code /report}: offers the datasets, or asks for the report of one; its buttons do the same. The title of a saved form may follow the dataset. */
 public final class ReportCommand implements BotCommand, ButtonAction {
     private static final int MOST_BUTTONS = 40;
     private static final int LONGEST_LABEL = 40;
@@ -58,8 +60,26 @@ public final class ReportCommand implements BotCommand, ButtonAction {
     @Override
     public boolean understands(CommandCall asked) {
         return ReportArguments.of(
-                        asked.arguments(), asked.arguments().subList(0, 1), LocalDate.now(clock), asked.texts())
+                        named(asked.arguments()).words(), asked.arguments().subList(0, 1), LocalDate.now(clock), asked.texts())
                 instanceof ReportArguments.Report;
+    }
+
+    /** The saved form that a command names, and its other words. */
+    private record Named(Optional<FormVersion> form, List<String> words) {}
+
+    /** Of titles that begin alike, the longest is meant. */
+    private Named named(List<String> words) {
+        for (int end = words.size(); end > 1; end--) {
+            String typed = String.join(" ", words.subList(1, end));
+            Optional<FormVersion> found = datasets.forms(words.get(0)).stream()
+                    .filter(form -> form.form().equals(typed)
+                            || form.title().strip().replaceAll("(?U)\\s+", " ").equalsIgnoreCase(typed))
+                    .findFirst();
+            if (found.isPresent()) {
+                return new Named(found, Stream.concat(Stream.of(words.get(0)), words.stream().skip(end)).toList());
+            }
+        }
+        return new Named(Optional.empty(), words);
     }
 
     @Override
@@ -76,8 +96,9 @@ public final class ReportCommand implements BotCommand, ButtonAction {
                 .flatMap(datasets::named)
                 .map(List::of)
                 .orElseGet(() -> datasets.seenBy(transaction, asked.person()));
+        Named named = named(asked.arguments());
         ReportArguments ask = ReportArguments.of(
-                asked.arguments(), known.stream().map(Dataset::dataset).toList(), LocalDate.now(clock), asked.texts());
+                named.words(), known.stream().map(Dataset::dataset).toList(), LocalDate.now(clock), asked.texts());
         if (ask instanceof ReportArguments.Invalid misunderstood) {
             return Content.Text.of(misunderstood.html());
         }
@@ -86,20 +107,19 @@ public final class ReportCommand implements BotCommand, ButtonAction {
                     .filter(one -> one.dataset().equals(wanted.dataset()))
                     .findFirst()
                     .orElseThrow();
-            return unknownName(transaction, asked, wanted.dataset())
+            return unknownName(transaction, asked, wanted.dataset(), ReportArguments.names(named.words()))
                     .map(name -> Message.of("campaign.unknown-name")
                             .with("dataset", wanted.dataset())
                             .with("name", name))
                     .map(refusal -> Content.Text.of(
                             new HtmlText(asked.texts()).sentence(refusal).markup()))
-                    .orElseGet(() -> request(transaction, asked, dataset, wanted));
+                    .orElseGet(() -> request(transaction, asked, dataset, named.form(), wanted));
         }
         return choice(known, asked.texts());
     }
 
     /** A mistyped name in a list would give a report of the other files. */
-    private static Optional<String> unknownName(Transaction transaction, CommandCall asked, String dataset) {
-        List<String> names = ReportArguments.names(asked.arguments());
+    private static Optional<String> unknownName(Transaction transaction, CommandCall asked, String dataset, List<String> names) {
         return names.stream()
                 .filter(name -> names.size() > 1 && asked.person().sees(dataset) && !ReportArguments.isPattern(name))
                 .filter(name -> new FileStates()
@@ -110,38 +130,47 @@ public final class ReportCommand implements BotCommand, ButtonAction {
 
     @Override
     public String press(Transaction transaction, ButtonCall press) {
-        Optional<Dataset> dataset = datasets.named(press.argument());
+        String[] names = press.argument().split("/", 2);
+        Optional<Dataset> dataset = datasets.named(names[0]);
         if (dataset.isEmpty()) {
             return press.texts().get("report.gone");
         }
+        Optional<FormVersion> form = datasets.forms(names[0]).stream()
+                .filter(saved -> names.length > 1 && saved.form().equals(names[1]))
+                .findFirst();
+        if (names.length > 1 && form.isEmpty()) {
+            return press.texts().get("report.form-gone");
+        }
         CommandCall asked = press.asCommand();
-        ReportArguments.Report all = new ReportArguments.Report(press.argument(), Optional.empty(), Optional.empty());
-        Content.Text answer = request(transaction, asked, dataset.get(), all);
+        ReportArguments.Report all = new ReportArguments.Report(names[0], Optional.empty(), Optional.empty());
+        Content.Text answer = request(transaction, asked, dataset.get(), form, all);
         messages.put(transaction, asked.messageKey(), press.chatId(), answer);
         return press.texts().get("report.requested");
     }
 
     private Content.Text request(
-            Transaction transaction, CommandCall asked, Dataset dataset, ReportArguments.Report wanted) {
+            Transaction transaction, CommandCall asked, Dataset dataset, Optional<FormVersion> form, ReportArguments.Report wanted) {
         Map<String, String> arguments = new TreeMap<>(Map.of("dataset", dataset.dataset()));
         wanted.files().ifPresent(names -> arguments.put("files", names));
+        form.ifPresent(saved -> arguments.putAll(saved.report(clock.instant()).arguments()));
         wanted.period().ifPresent(days -> {
             arguments.put("from", days.from().toString());
             arguments.put("to", days.to().toString());
         });
         Texts texts = asked.texts();
-        String days = wanted.period()
-                        .map(of -> texts.get(
-                                "period",
-                                asked.texts().day(of.from()),
-                                asked.texts().day(of.to())))
-                        .orElseGet(() -> texts.get("all-days"))
+        String days = (arguments.containsKey("from") || arguments.containsKey("to")
+                        ? texts.get("period", day(arguments, "from", texts), day(arguments, "to", texts))
+                        : texts.get("all-days"))
                 + wanted.files().map(names -> ", " + names).orElse("");
         return commands.publish(
                 transaction,
                 asked,
                 new Request(Verb.REPORT, arguments),
-                PendingCommand.ofReport(dataset.title(), days));
+                PendingCommand.ofReport(form.map(FormVersion::title).orElse(dataset.title()), days));
+    }
+
+    private static String day(Map<String, String> arguments, String name, Texts texts) {
+        return arguments.containsKey(name) ? texts.day(LocalDate.parse(arguments.get(name))) : "…";
     }
 
     private Content.Text choice(List<Dataset> known, Texts texts) {
@@ -156,16 +185,33 @@ public final class ReportCommand implements BotCommand, ButtonAction {
                 .say("report.or")
                 .text(" ")
                 .code(typed + texts.get("report.last-month"));
-        List<List<Button>> buttons = known.stream()
-                .filter(dataset -> Button.fits(action(dataset)))
+        List<FormVersion> forms = known.stream()
+                .flatMap(dataset -> datasets.forms(dataset.dataset()).stream())
+                .toList();
+        forms.stream().findFirst().ifPresent(form -> text.line()
+                .say("report.which-form")
+                .line()
+                .code(String.join(
+                        " ",
+                        "/report",
+                        UntrustedText.line(datasets.title(form.dataset()), MAX_TITLE_LENGTH),
+                        UntrustedText.line(form.title(), MAX_TITLE_LENGTH),
+                        texts.get("report.last-month"))));
+        List<List<Button>> buttons = Stream.concat(
+                        known.stream().flatMap(dataset -> button(dataset.title(), dataset.dataset())),
+                        forms.stream().flatMap(form -> button(
+                                form.title() + " · " + datasets.title(form.dataset()),
+                                form.dataset() + "/" + form.form())))
                 .limit(MOST_BUTTONS)
-                .map(dataset ->
-                        List.of(new Button(UntrustedText.line(dataset.title(), LONGEST_LABEL), action(dataset))))
+                .map(List::of)
                 .toList();
         return new Content.Text(text.markup(), buttons, false);
     }
 
-    private String action(Dataset dataset) {
-        return word() + ":" + dataset.dataset();
+    /** None if the names are too long for Telegram; such a report is typed. */
+    private Stream<Button> button(String label, String names) {
+        return Stream.of(word() + ":" + names)
+                .filter(Button::fits)
+                .map(action -> new Button(UntrustedText.line(label, LONGEST_LABEL), action));
     }
 }

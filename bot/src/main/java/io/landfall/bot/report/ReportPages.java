@@ -98,6 +98,8 @@ public final class ReportPages implements WebFeature {
                         only,
                         "hasContract",
                         only.map(Dataset::dataset).flatMap(datasets::contract).isPresent(),
+                        "forms",
+                        only.map(Dataset::dataset).map(datasets::forms).orElse(List.of()),
                         "next",
                         newest.size() > MAX_LISTED ? from + MAX_LISTED : 0,
                         "datasets",

@@ -1,5 +1,8 @@
 package io.landfall.bot.notice.schedule;
 
+import io.landfall.bot.report.ReportRequests;
+import io.landfall.contract.command.Request;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.bot.chat.outgoing.OutgoingEvents;
 import io.landfall.bot.report.FormRecipients;
 import io.landfall.bot.state.database.Transaction;
@@ -95,23 +98,39 @@ final class AutomaticReports {
         ask(transaction, contract, "delivery " + delivery.from(), days, now);
     }
 
-    /** Asks for the next revision of the report of a period, or of all days. */
-    void period(Transaction transaction, DatasetContract contract, Days days, Instant now) {
-        nextRevision(transaction, contract, days, false, now);
+    /** Asks for a saved form's report of one run, once. */
+    void run(Transaction transaction, FormVersion form, Version run, Instant now) {
+        FormRecipients.keep(transaction, form);
+        Request request = Verb.REPORT
+                .with(Argument.DATASET, form.dataset())
+                .with(Argument.FORM, form.form())
+                .with(Argument.FILES, ReportRequests.pattern(run.name()))
+                .with(Argument.VERSIONS, run.id());
+        String occasion = form.form() + "/" + run.stored().file().key();
+        publish(transaction, FormSchedule.COMMAND_PREFIX + FileRef.idOf(form.dataset(), occasion), request.arguments(), now);
     }
 
-    /** The same for a closed period, whose reports are counted apart from those of the open one. */
-    void closedPeriod(Transaction transaction, DatasetContract contract, Days days, Instant now) {
-        nextRevision(transaction, contract, days, true, now);
+    /** Asks for the next draft of the report of a period, or of all days. Without a saved form, it is the standard report. */
+    void period(Transaction transaction, DatasetContract contract, Optional<FormVersion> form, Days days, Instant now) {
+        next(transaction, contract, form, days, false, now);
     }
 
-    private void nextRevision(
-            Transaction transaction, DatasetContract contract, Days days, boolean isClosed, Instant now) {
-        String prefix = periodPrefix(contract, days) + (isClosed ? PeriodCommands.CLOSED : "");
+    /** The same for a closed period, whose revisions are counted apart from the drafts. */
+    void closedPeriod(Transaction transaction, DatasetContract contract, Optional<FormVersion> form, Days days, Instant now) {
+        next(transaction, contract, form, days, true, now);
+    }
+
+    private void next(
+            Transaction transaction, DatasetContract contract, Optional<FormVersion> form, Days days, boolean isClosed, Instant now) {
+        String prefix = periodPrefix(contract, form, days) + (isClosed ? PeriodCommands.CLOSED : "");
         Map<String, String> arguments = new TreeMap<>(
                 days.equals(Days.ALL)
                         ? Map.of(DATASET, contract.dataset())
                         : days(contract, days.first(), days.last()));
+        form.ifPresent(saved -> {
+            arguments.put(Argument.FORM.key(), saved.form());
+            FormRecipients.keep(transaction, saved);
+        });
         long earlier = asked(transaction, prefix).stream()
                 .filter(id -> PeriodCommands.isOfClosedPeriod(Optional.of(id)) == isClosed)
                 .count();
@@ -122,25 +141,25 @@ final class AutomaticReports {
     }
 
     boolean hasAskedForPeriods(Transaction transaction, DatasetContract contract) {
-        return !asked(transaction, periodPrefix(contract)).isEmpty();
+        return !asked(transaction, periodPrefix(contract, Optional.empty())).isEmpty();
     }
 
     /** The periods that have a report, or may yet get one. */
-    Predicate<Days> reportedPeriods(Transaction transaction, DatasetContract contract) {
-        Set<String> prefixes = asked(transaction, periodPrefix(contract)).stream()
+    Predicate<Days> reportedPeriods(Transaction transaction, DatasetContract contract, Optional<FormVersion> form) {
+        Set<String> prefixes = asked(transaction, periodPrefix(contract, form)).stream()
                 .map(id -> id.substring(0, id.lastIndexOf('-') + 1))
                 .collect(Collectors.toSet());
-        return days -> prefixes.contains(periodPrefix(contract, days));
+        return days -> prefixes.contains(periodPrefix(contract, form, days));
     }
 
-    static String periodPrefix(DatasetContract contract, Days days) {
-        return periodPrefix(contract)
+    static String periodPrefix(DatasetContract contract, Optional<FormVersion> form, Days days) {
+        return periodPrefix(contract, form)
                 + FileRef.idOf(contract.dataset(), days.first() + "/" + days.last())
                         .substring(0, 8) + "-";
     }
 
-    private static String periodPrefix(DatasetContract contract) {
-        return PeriodCommands.PREFIX + FileRef.idOf(contract.dataset(), "").substring(0, 8);
+    private static String periodPrefix(DatasetContract contract, Optional<FormVersion> form) {
+        return PeriodCommands.prefix(contract.dataset(), form.map(FormVersion::form));
     }
 
     /** The commands with such an id that have given a report, or may yet. */

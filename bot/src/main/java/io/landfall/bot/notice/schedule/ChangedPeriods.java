@@ -1,5 +1,7 @@
 package io.landfall.bot.notice.schedule;
 
+import io.landfall.contract.internal.history.Version;
+import java.util.HashSet;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.internal.history.Change;
@@ -30,13 +32,18 @@ final class ChangedPeriods {
     private final DeliveryRules calendar;
     private final boolean hasDates;
     private final NavigableSet<Days> periods = new TreeSet<>(Comparator.comparing(Days::first));
+    private final Set<String> versions = new HashSet<>();
     private boolean hasUndatedRows;
 
-    ChangedPeriods(DatasetContract contract) {
-        ReportBinding report = contract.report().orElseThrow();
+    /** A saved form dates its rows as the dataset's totals do; the contract's form may have no dates. */
+    ChangedPeriods(DatasetContract contract, boolean isOfSavedForm) {
         this.rules = TotalRules.of(contract);
         this.calendar = contract.arrival().deliveries().orElse(DeliveryRules.MONTHLY);
-        this.hasDates = report.column("time").isPresent()
+        this.hasDates = isOfSavedForm || contract.report().filter(ChangedPeriods::hasDates).isPresent();
+    }
+
+    private static boolean hasDates(ReportBinding report) {
+        return report.column("time").isPresent()
                 || Set.of(ReportBinding.TABLE_FORM, ReportBinding.CONSOLIDATED_FORM)
                         .contains(report.period().orElse(report.form()));
     }
@@ -51,6 +58,7 @@ final class ChangedPeriods {
                         .contains(change.cause().kind())) {
             return;
         }
+        change.versions().forEach(version -> versions.add(version.id()));
         for (Effect.Slice slice : change.effect().slices()) {
             if (!hasDates || slice.span().isEmpty()) {
                 hasUndatedRows = true;
@@ -64,6 +72,11 @@ final class ChangedPeriods {
                 day = period.to().plusDays(1);
             }
         }
+    }
+
+    /** The files of these changes that count. */
+    List<Version> files(DatasetState state) {
+        return state.counting().stream().filter(version -> versions.contains(version.id())).toList();
     }
 
     /** Whether there are too many periods to report each. */

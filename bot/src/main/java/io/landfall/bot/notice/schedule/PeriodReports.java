@@ -1,5 +1,11 @@
 package io.landfall.bot.notice.schedule;
 
+import io.landfall.bot.report.SavedReports;
+import io.landfall.contract.internal.recording.Recording;
+import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.bot.chat.outgoing.OutgoingEvents;
 import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.database.Transaction;
@@ -31,7 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the changes of datasets with {@code onChange}, and has their periods reported when no more files are on their way.
+ * Follows the changes of datasets, and has their periods reported when no more files are on their way: in the standard form with
+ * {@code onChange}, and in each saved form with that occasion.
  * A closed period of any dataset is reported at once, and again after each acceptance.
  */
 public final class PeriodReports {
@@ -55,6 +62,7 @@ public final class PeriodReports {
     private final Clock clock;
     private final Moments moments = new Moments();
     private final AutomaticReports reports;
+    private final SavedReports saved;
     private final Map<String, Map<ClosedPeriod, Boolean>> seenClosed = new HashMap<>();
     private final Map<String, Seen> seen = new HashMap<>();
 
@@ -104,24 +112,21 @@ public final class PeriodReports {
         this.files = files;
         this.clock = clock;
         this.reports = new AutomaticReports(events, files, moments);
+        this.saved = new SavedReports(new FormStore(hdfs));
     }
 
     /** Looks once; returns when to look again. One dataset that can't be read does not hold up the others. */
     public Duration look() {
         for (var dataset : datasets.all()) {
             datasets.contract(dataset.dataset()).ifPresent(this::reportClosed);
-            datasets.contract(dataset.dataset())
-                    .filter(contract -> contract.report()
-                            .filter(report -> report.when().onChange())
-                            .isPresent())
-                    .ifPresent(contract -> look(contract, clock.instant()));
+            datasets.contract(dataset.dataset()).ifPresent(contract -> look(contract, clock.instant()));
         }
         return INTERVAL;
     }
 
-    /** Begins the ids of the commands for the reports of a period. */
+    /** Begins the ids of the commands for the standard reports of a period. */
     public static String commandPrefix(DatasetContract contract, CalendarPeriod period) {
-        return AutomaticReports.periodPrefix(contract, days(period));
+        return AutomaticReports.periodPrefix(contract, Optional.empty(), days(period));
     }
 
     private static Days days(CalendarPeriod period) {
@@ -135,6 +140,13 @@ public final class PeriodReports {
         if (closed.equals(seenClosed.getOrDefault(dataset, Map.of()))) {
             return;
         }
+        List<FormVersion> forms;
+        try {
+            forms = saved.onClosing(contract);
+        } catch (IOException e) {
+            LOG.warn("the saved forms of {} can't be read; its closed periods are reported later", dataset, e);
+            return;
+        }
         Instant now = clock.instant();
         database.change(transaction -> {
             Set<String> reported = Set.copyOf(moments.names(transaction, "closed:" + dataset + ":"));
@@ -144,7 +156,9 @@ public final class PeriodReports {
                 String state = each.revised() + (hasWaiting ? ":waiting" : "");
                 if (!reported.contains(prefix + each.revised()) && !reported.contains(prefix + state)) {
                     keep(transaction, prefix, state, now);
-                    reports.closedPeriod(transaction, contract, days(each.period()), now);
+                    Days days = days(each.period());
+                    reports.closedPeriod(transaction, contract, Optional.empty(), days, now);
+                    forms.forEach(form -> reports.closedPeriod(transaction, contract, Optional.of(form), days, now));
                 }
             });
         });
@@ -172,13 +186,17 @@ public final class PeriodReports {
         Seen before = seen.getOrDefault(dataset, Seen.NOTHING);
         Seen known = histories.read(dataset, state -> before.then(state, now)).orElse(before);
         seen.put(dataset, known);
-        if (known.due().isEmpty()
-                || (now.isBefore(known.first().plus(MAX_DELAY))
-                        && (now.isBefore(known.due().get()) || isWorking(dataset)))) {
+        boolean mayWait = now.isBefore(known.first().plus(MAX_DELAY));
+        if (known.due().isEmpty() || (mayWait && now.isBefore(known.due().get()))) {
             return;
         }
         try {
-            report(contract, known.number(), now);
+            if (hasStandardOnChange(contract) || !saved.onChange(contract).isEmpty()) {
+                if (mayWait && isWorking(dataset)) {
+                    return;
+                }
+                report(contract, known.number(), now);
+            }
             seen.put(dataset, known.dueAt(Optional.empty(), now));
         } catch (IOException e) {
             LOG.warn("the changes of {} can't be read; trying again in {} s", dataset, LONG_REST.toSeconds(), e);
@@ -193,21 +211,49 @@ public final class PeriodReports {
                 > 0;
     }
 
+    private static boolean hasStandardOnChange(DatasetContract contract) {
+        return contract.report().filter(report -> report.when().onChange()).isPresent();
+    }
+
     private void report(DatasetContract contract, long newest, Instant now) throws IOException {
+        if (hasStandardOnChange(contract)) {
+            report(contract, Optional.empty(), newest, now);
+        }
+        for (FormVersion form : saved.onChange(contract)) {
+            report(contract, Optional.of(form), newest, now);
+        }
+    }
+
+    /** Each report has its own place in the history. For a saved form, changes from before its last version don't count. */
+    private void report(DatasetContract contract, Optional<FormVersion> form, long newest, Instant now) throws IOException {
         String dataset = contract.dataset();
-        String prefix = "reported:" + dataset + ":";
+        String prefix = "reported:" + dataset + form.map(own -> "/" + own.form()).orElse("") + ":";
         long reported = database.inTransaction(transaction -> moments.names(transaction, prefix)).stream()
                 .mapToLong(name -> Long.parseLong(name.substring(prefix.length())))
                 .max()
                 .orElse(0);
-        ChangedPeriods periods = new ChangedPeriods(contract);
+        ChangedPeriods periods = new ChangedPeriods(contract, form.isPresent());
         History history = new History(hdfs, dataset);
-        boolean isFirst = !database.inTransaction(transaction -> reports.hasAskedForPeriods(transaction, contract));
+        boolean isFirst = form.isEmpty()
+                && !database.inTransaction(transaction -> reports.hasAskedForPeriods(transaction, contract));
+        Instant since = form.map(FormVersion::at).orElse(Instant.MIN);
         for (long number = newest; number > reported && !(isFirst && periods.isBacklog()); number--) {
-            history.change(number).ifPresent(periods::add);
+            Optional<Change> change = history.change(number);
+            if (change.filter(found -> found.cause().at().isBefore(since)).isPresent()) {
+                break;
+            }
+            change.ifPresent(periods::add);
+        }
+        if (form.isPresent() && Recording.of(contract).isPresent()) {
+            List<Version> runs = histories.read(dataset, periods::files).orElseThrow();
+            database.change(transaction -> {
+                keep(transaction, prefix, Long.toString(newest), now);
+                runs.forEach(run -> reports.run(transaction, form.get(), run, now));
+            });
+            return;
         }
         Predicate<Days> isReported =
-                database.inTransaction(transaction -> reports.reportedPeriods(transaction, contract));
+                database.inTransaction(transaction -> reports.reportedPeriods(transaction, contract, form));
         List<Days> due = histories
                 .read(
                         dataset,
@@ -218,7 +264,7 @@ public final class PeriodReports {
                 .orElseThrow();
         database.change(transaction -> {
             keep(transaction, prefix, Long.toString(newest), now);
-            due.forEach(days -> reports.period(transaction, contract, days, now));
+            due.forEach(days -> reports.period(transaction, contract, form, days, now));
         });
     }
 

@@ -108,6 +108,7 @@ public final class WatchDatasets {
 
     private void followSavedForms(List<String> datasets) {
         try {
+            known.followForms(forms.newest());
             copies.rights(
                     forms.log(),
                     Stream.concat(

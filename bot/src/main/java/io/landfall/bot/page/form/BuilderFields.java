@@ -1,5 +1,7 @@
 package io.landfall.bot.page.form;
 
+import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
@@ -152,7 +154,8 @@ record BuilderFields(Map<String, List<String>> values, Texts texts) {
         return find("zone", ".+", ZoneId::of).orElse(FormSchedule.NONE.zone());
     }
 
-    FormSchedule schedule() {
+    /** Without the field {@code place}, a form neither takes nor leaves the place of the standard report. */
+    FormSchedule schedule(Optional<FormVersion> saved) {
         ScheduleFields usual = ScheduleFields.of("");
         ScheduleFields times = new ScheduleFields(
                 find("every", String.join("|", ScheduleFields.EVERY), text -> text)
@@ -160,11 +163,18 @@ record BuilderFields(Map<String, List<String>> values, Texts texts) {
                 find("day", "0?[1-9]|1\\d|2[0-8]", Integer::valueOf).orElse(usual.day()),
                 find("weekday", "[1-7]", Integer::valueOf).orElse(usual.weekday()),
                 find("time", ".+", LocalTime::parse).orElse(usual.time()));
+        Optional<Occasion> occasion = times.occasion()
+                .or(() -> find(
+                        "place",
+                        ScheduleFields.ADDED + "|" + ScheduleFields.STANDARD,
+                        place -> place.equals(ScheduleFields.STANDARD) ? Occasion.STANDARD : Occasion.TIMES))
+                .or(() -> saved.flatMap(form -> form.schedule().occasion())
+                        .map(earlier -> earlier == Occasion.STANDARD ? earlier : Occasion.TIMES));
         return new FormSchedule(
                 period(),
                 times.cron(),
                 zone(),
-                new Recipients(values.containsKey("subscribers"), all("people", "\\d+", Long::valueOf), addresses()));
+                new Recipients(values.containsKey("subscribers"), all("people", "\\d+", Long::valueOf), addresses()), occasion);
     }
 
     private List<String> addresses() {

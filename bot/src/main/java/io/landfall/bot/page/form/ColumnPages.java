@@ -43,12 +43,6 @@ public final class ColumnPages implements WebFeature {
         routes.post(FormRoutes.FORM + "/columns", FormRoutes.refusing(this::save));
     }
 
-    /** Whether a form still needs this page. */
-    static boolean awaitsChoice(FormVersion form, FormStore store) throws IOException {
-        return form.files().contains(FormColumns.FILE)
-                && !FormColumns.in(store.archive(form)).orElseThrow().isConfirmed();
-    }
-
     private void show(Context context) throws IOException {
         FormVersion form = form(context);
         FormColumns saved = FormColumns.in(forms.store().archive(form)).orElseThrow();

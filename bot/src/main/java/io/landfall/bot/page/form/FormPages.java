@@ -1,5 +1,8 @@
 package io.landfall.bot.page.form;
 
+import io.landfall.contract.json.Json;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
+import io.landfall.contract.form.saved.FormSchedule;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -138,6 +141,13 @@ public final class FormPages implements WebFeature {
         if (!archive.hasOnlyTemplates()
                 && (known.isEmpty() || !forms.store().archive(known.get()).hasSameQueries(archive))) {
             commands.permit(context, Role.ADMIN, "form with queries " + context.pathParam("dataset"));
+        }
+        String place = Objects.requireNonNullElse(context.queryParam("place"), "");
+        if (place.equals(ScheduleFields.STANDARD)) {
+            FormSchedule schedule = known.map(FormVersion::schedule).orElse(FormSchedule.NONE);
+            request = request.with(Argument.SCHEDULE, Json.text(schedule.on(Occasion.STANDARD)));
+        } else if (place.equals(ScheduleFields.ADDED) && known.isEmpty()) { // a corrected file keeps its occasion
+            request = request.with(Argument.SCHEDULE, Json.text(FormSchedule.NONE.on(Occasion.CHANGE)));
         }
         String id = FormRoutes.newId();
         hdfs.writeNew(FormStore.uploadPath(id), archive.zip());

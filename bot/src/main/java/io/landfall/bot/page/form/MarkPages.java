@@ -1,5 +1,6 @@
 package io.landfall.bot.page.form;
 
+import io.landfall.bot.report.SavedReports;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -132,7 +133,7 @@ public final class MarkPages implements WebFeature {
     private void pages(Context context) throws IOException {
         DatasetContract contract = forms.contract(context);
         FormVersion form = forms.inForce(context).orElseThrow(NotFoundResponse::new);
-        if (ColumnPages.awaitsChoice(form, forms.store())) {
+        if (new SavedReports(forms.store()).awaitsColumns(form)) {
             context.redirect("/datasets/" + contract.dataset() + "/forms/" + form.form() + "/columns");
             return;
         }

@@ -1,5 +1,8 @@
 package io.landfall.bot.page.form;
 
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
+import java.util.Optional;
+import java.util.Map;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.ReportPeriod;
@@ -20,12 +23,34 @@ import java.util.regex.Pattern;
  */
 public record ScheduleFields(String every, int day, int weekday, LocalTime time) {
     /** How often a report can be made. */
-    public static final List<String> EVERY = List.of("never", "day", "week", "month", "quarter", "year");
+    public static final List<String> EVERY = List.of("never", "change", "closing", "day", "week", "month", "quarter", "year");
 
+    /** The place of an uploaded form that is a further report. */
+    public static final String ADDED = "added";
+
+    /** The place of one that replaces the contract's form. */
+    public static final String STANDARD = "standard";
+
+    private static final Map<String, Occasion> OCCASIONS = Map.of("change", Occasion.CHANGE, "closing", Occasion.CLOSING);
     private static final Pattern CRON = Pattern.compile("(\\d+) (\\d+) (\\d+|\\*) (\\*|1|1,4,7,10) ([1-7*])");
 
+    /** Those of a saved schedule. */
+    public static ScheduleFields of(FormSchedule schedule) {
+        ScheduleFields times = of(schedule.cron());
+        return OCCASIONS.keySet().stream()
+                .filter(every -> schedule.follows(OCCASIONS.get(every)))
+                .findFirst()
+                .map(every -> new ScheduleFields(every, times.day(), times.weekday(), times.time()))
+                .orElse(times);
+    }
+
+    /** Present if files or closing have the report made, and not the clock. */
+    Optional<Occasion> occasion() {
+        return Optional.ofNullable(OCCASIONS.get(every));
+    }
+
     /** Reads what {@link #cron} wrote; anything else is shown as "never". */
-    public static ScheduleFields of(String cron) {
+    static ScheduleFields of(String cron) {
         Matcher parts = CRON.matcher(cron);
         if (!parts.matches()) {
             return new ScheduleFields("never", 5, 1, LocalTime.of(9, 0));
@@ -59,7 +84,10 @@ public record ScheduleFields(String every, int day, int weekday, LocalTime time)
 
     /** Period and times of a schedule for people. */
     public static String describe(FormSchedule schedule, Texts texts) {
-        ScheduleFields fields = of(schedule.cron());
+        ScheduleFields fields = of(schedule);
+        if (fields.occasion().isPresent()) {
+            return texts.get("forms.every." + fields.every());
+        }
         ReportPeriod period = schedule.period();
         return (period.kind() == ReportPeriod.Kind.DAYS
                         ? period.from().map(texts::day).orElse("") + " … "

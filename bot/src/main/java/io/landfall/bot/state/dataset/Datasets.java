@@ -1,5 +1,6 @@
 package io.landfall.bot.state.dataset;
 
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.event.EventReaction;
@@ -43,6 +44,7 @@ public final class Datasets implements EventReaction {
     private volatile Known known;
     private volatile Map<String, Deletion> deleted;
     private volatile List<DatasetContract> contracts = List.of();
+    private volatile List<FormVersion> forms = List.of();
 
     /** Reads what was known before. */
     public Datasets(Database database) {
@@ -85,6 +87,16 @@ public final class Datasets implements EventReaction {
 
     public boolean isDeleted(String dataset) {
         return deleted.containsKey(dataset);
+    }
+
+    /** Takes the newest version of each saved form. */
+    public void followForms(List<FormVersion> newest) {
+        forms = newest.stream().filter(FormVersion::exists).toList();
+    }
+
+    /** The saved forms of a dataset as they were read last, so that offering them needs no HDFS. */
+    public List<FormVersion> forms(String dataset) {
+        return forms.stream().filter(form -> form.dataset().equals(dataset)).toList();
     }
 
     /** Takes the marks of the newest set of contracts. */

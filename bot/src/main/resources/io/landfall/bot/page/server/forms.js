@@ -5,6 +5,9 @@ document.addEventListener("change", async ({ target }) => {
   if (file) {
     tell(target.dataset.wait);
     const query = new URLSearchParams({ file: file.name });
+    if (target.id === "own-form") {
+      query.set("place", document.getElementById("own-place").value);
+    }
     if (!target.accept.includes(".zip")) { // the check of a form with queries may have warnings to read
       target.dataset.then = `${target.dataset.form}/pages?${query}`;
     }

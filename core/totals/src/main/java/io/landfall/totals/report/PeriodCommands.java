@@ -1,5 +1,6 @@
 package io.landfall.totals.report;
 
+import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.event.EventData.ReportReady;
 import java.util.Optional;
 
@@ -13,7 +14,12 @@ public final class PeriodCommands {
 
     private PeriodCommands() {}
 
-    /** What the ids of the {@code onChange} reports of one dataset and period share; empty for other commands. */
+    /** Begins the ids for one report of a dataset: a saved form with an occasion of its own, or else the standard report. */
+    public static String prefix(String dataset, Optional<String> form) {
+        return PREFIX + FileRef.idOf(dataset, form.orElse("")).substring(0, 8);
+    }
+
+    /** What the ids of the {@code onChange} reports of one dataset, form and period share; empty for other commands. */
     public static Optional<String> openPeriod(Optional<String> commandId) {
         return commandId
                 .filter(id -> id.startsWith(PREFIX) && !isOfClosedPeriod(commandId))

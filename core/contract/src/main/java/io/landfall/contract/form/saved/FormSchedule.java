@@ -9,16 +9,45 @@ import java.util.Optional;
 /**
  * When the reports of a saved form are made, and who gets them.
  *
- * @param cron five fields; empty if reports are made only on request
+ * @param cron five fields; empty if reports have no fixed times
  * @param zone of its times, and of "yesterday"
+ * @param occasion empty if none was chosen: a file with only marks is then the standard report, and any other form follows {@code cron}
  */
-public record FormSchedule(ReportPeriod period, String cron, ZoneId zone, Recipients recipients) {
+public record FormSchedule(
+        ReportPeriod period, String cron, ZoneId zone, Recipients recipients, Optional<Occasion> occasion) {
     /** On request, of all rows. */
     public static final FormSchedule NONE =
             new FormSchedule(ReportPeriod.ALL, "", ZoneId.of("UTC"), new Recipients(true, List.of(), List.of()));
 
     /** Begins the ids of the commands that such a schedule gives. */
     public static final String COMMAND_PREFIX = EventData.ReportReady.AUTOMATIC + "form-";
+
+    /** Without an occasion. */
+    public FormSchedule(ReportPeriod period, String cron, ZoneId zone, Recipients recipients) {
+        this(period, cron, zone, recipients, Optional.empty());
+    }
+
+    /** What has a report made, besides a request and the times of {@code cron}. */
+    public enum Occasion {
+        /** A file with only marks takes the place of the contract's form, and so its occasions. */
+        STANDARD,
+        /** Each run of a recording, or each changed period of a table; and all that {@link #CLOSING} has. */
+        CHANGE,
+        /** The closing of a period, and each change of it that is accepted. */
+        CLOSING,
+        /** Nothing else. */
+        TIMES
+    }
+
+    /** The same with another occasion. */
+    public FormSchedule on(Occasion other) {
+        return new FormSchedule(period, cron, zone, recipients, Optional.of(other));
+    }
+
+    /** Whether this occasion was chosen. */
+    public boolean follows(Occasion wanted) {
+        return occasion.equals(Optional.of(wanted));
+    }
 
     /**
      * Who gets a report.

@@ -1,5 +1,6 @@
 package io.landfall.contract.form.saved;
 
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.internal.author.AuthorRights;
 import io.landfall.contract.json.Json;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -76,12 +77,12 @@ public final class FormStore {
         return versions(dataset, form).stream().reduce((older, newer) -> newer).filter(FormVersion::exists);
     }
 
-    /** The form that takes the place of the contract's: of those with only marks, the one that was uploaded or restored last. */
+    /** The form that takes the place of the contract's: of those with only marks and no occasion of their own, the one that was uploaded, restored or chosen last. */
     public Optional<FormVersion> reportOf(String dataset) throws IOException {
         Map<String, FormVersion> forms = new LinkedHashMap<>();
         for (FormVersion version : log()) {
             if (version.dataset().equals(dataset)) {
-                if (version.step() != FormVersion.Step.SCHEDULED) {
+                if (version.step() != FormVersion.Step.SCHEDULED || version.schedule().follows(Occasion.STANDARD)) {
                     forms.remove(version.form());
                 }
                 forms.put(version.form(), version);
@@ -89,6 +90,7 @@ public final class FormStore {
         }
         return forms.values().stream()
                 .filter(version -> version.exists() && version.hasOnlyMarks())
+                .filter(version -> version.schedule().occasion().orElse(Occasion.STANDARD) == Occasion.STANDARD)
                 .reduce((older, newer) -> newer);
     }
 
