@@ -7,6 +7,7 @@
 @import io.landfall.contract.event.EventData.Dataset
 @import io.landfall.contract.event.EventData.Document
 @import io.landfall.contract.form.saved.FormVersion
+@import io.landfall.totals.report.PeriodCommands
 @import java.util.List
 @import java.util.Optional
 @param Texts texts
@@ -79,7 +80,7 @@
         @for(Standing standing : reports)
         !{Reports.Made made = standing.made();}
           <tr data-key="${made.report().reportId()}">
-            <td><bdi>${made.report().title()}</bdi>@if(made.report().revision() > 1)<small>${texts.get("report.revision", made.report().revision())}</small>@endif@if(made.report().file().isPresent())<small><a href="/files/${made.report().file().get().key()}"><bdi>${made.report().file().get().name()}</bdi></a></small>@endif
+            <td><bdi>${made.report().title()}</bdi>@if(made.report().revision() > 1 && !PeriodCommands.isDraft(made.report().commandId()))<small>${texts.get("report.revision", made.report().revision())}</small>@endif@if(made.report().file().isPresent())<small><a href="/files/${made.report().file().get().key()}"><bdi>${made.report().file().get().name()}</bdi></a></small>@endif
               @template.outdated.mark(texts = texts, standing = standing)</td>
             <td>${texts.day(made.report().from())} … ${texts.day(made.report().to())}</td>
             <td class="documents">

@@ -62,7 +62,7 @@
         @endif
       @endif
       @if(report.isPresent())
-        <p class="actions">${texts.get(PeriodCommands.isOfClosedPeriod(report.get().report().commandId()) ? "periods.report.closed" : "periods.report", report.get().report().revision())}
+        <p class="actions">${PeriodCommands.isOfClosedPeriod(report.get().report().commandId()) ? texts.get("periods.report.closed", report.get().report().revision()) : texts.get("periods.report")}
           @for(var document : report.get().present())
             <a class="button" href="/reports/${report.get().report().reportId()}/${document.kind()}">${document.kind().toUpperCase(Locale.ROOT)}</a>
           @endfor

@@ -7,6 +7,9 @@ import io.landfall.bot.state.table.RowsDatabase;
 import io.landfall.chat.Browser;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.formula.NamedFigure;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.text.SecretCode;
@@ -15,7 +18,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -304,6 +309,47 @@ class CampaignTest {
                         .isEqualTo(dataset.equals("rig") ? 200 : 404);
             }
         }
+    }
+
+    @Test
+    void aFormThatFollowsEachFileIsFilledForEachRunSinceItWasSaved() throws Exception {
+        lone.take(List.of(StageEvent.of(
+                "rig",
+                "datasets",
+                StageEvent.FLINK_JOB,
+                lone.clock.instant(),
+                new EventData.DatasetsChanged(2, List.of(new EventData.Dataset("rig", "Rig"))))));
+        lone.clock.pass(Duration.ofSeconds(1));
+        hdfs.write(
+                FormStore.entryPath(1),
+                new FormVersion(
+                        "rig",
+                        "protocol",
+                        1,
+                        FormVersion.Step.UPLOADED,
+                        "Protocol",
+                        "0",
+                        List.of("template.docx"),
+                        Optional.empty(),
+                        true,
+                        FormSchedule.NONE.on(FormSchedule.Occasion.CHANGE),
+                        "c",
+                        "web",
+                        lone.clock.instant()));
+        Version run = rig.add("new.csv", 7);
+
+        lone.bot.parts.periodReports.look();
+        lone.clock.pass(Duration.ofMinutes(1));
+        lone.bot.parts.periodReports.look();
+
+        List<StageEvent> events = new ArrayList<>();
+        lone.bot.publishEvents(events::add).publishWaiting();
+        assertThat(events)
+                .extracting(StageEvent::data)
+                .containsExactly(new EventData.Command(
+                        "report",
+                        Map.of("dataset", "rig", "form", "protocol", "files", "{new.csv}", "versions", run.id()),
+                        "schedule"));
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.landfall.contract.ledger.LedgerEntry;
 import io.landfall.contract.ledger.Successor;
 import io.landfall.contract.text.Glob;
 import io.landfall.totals.report.OtherRows;
+import io.landfall.totals.report.PeriodCommands;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -152,6 +153,17 @@ class OutdatedReportsTest {
                         facts,
                         effect(day));
         offices.lone.bot.parts.histories.refresh("plan");
+    }
+
+    @Test
+    void aRequestedReportOfAnOpenPeriodGetsNoNumberWhereThereAreDrafts() throws Exception {
+        String draft = PeriodCommands.prefix(Offices.DATASET, Optional.empty()) + "0-1";
+        take(draft, new EventData.Command("report", JANUARY, "schedule"));
+        report("r1", JANUARY, List.of(north, south), true, "Total 1");
+
+        changed(north);
+
+        assertThat(again("r1")).containsAllEntriesOf(JANUARY).containsEntry("revision", "1");
     }
 
     @Test

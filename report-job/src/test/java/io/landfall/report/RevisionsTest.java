@@ -90,16 +90,52 @@ class RevisionsTest {
     }
 
     @Test
-    void anOpenPeriodGetsItsNextNumberOnlyIfItsRowsHaveChanged() throws IOException {
+    void anOpenPeriodGetsADraftWithoutANumberOnlyIfItsRowsHaveChanged() throws IOException {
+        TestWarehouse.form(
+                folder.resolve("forms/own"),
+                "{title: Stock, outbox: fileName, columns: {time: {type: time}}}",
+                "SELECT name || ' ' || int(total) AS number FROM sums");
         ReportOutcome.Ready first = (ReportOutcome.Ready) report(3, 0, PeriodCommands.PREFIX);
         history.accept("april.csv", 1, "East", "2026-04-01T08:00", "'Jam', 50000, 1");
         assertThat(report(4, 0, PeriodCommands.PREFIX)).isEqualTo(first);
 
         history.accept("late.csv", 1, "South", "2026-03-20T08:00", "'Jam', 300, 1");
-        document(report(2, 0)); // a person asks in between
-        assertThat(DocumentTexts.docx(document(report(5, 0, PeriodCommands.PREFIX))))
-                .startsWith("Quantity 321")
-                .anyMatch(text -> text.startsWith("Revision 2. Since revision 1"));
+        Path asked = document(report(2, 0));
+        ReportOutcome.Ready second = (ReportOutcome.Ready) report(5, 0, PeriodCommands.PREFIX);
+
+        assertThat(DocumentTexts.docx(asked)).as("is not compared with a draft").containsExactly("Quantity 321");
+        assertThat(DocumentTexts.docx(document(second))).containsExactly("Quantity 321");
+        assertThat(document(second)).hasFileName("Stock (2).docx");
+        assertThat(second.report().revision()).as("in the event").isEqualTo(2);
+        assertThat(DocumentTexts.docx(document(first))).containsExactly("Quantity 21");
+    }
+
+    @Test
+    void aRevisionIsComparedWithTheReportOfTheLastClosing() throws IOException {
+        String closing = PeriodCommands.PREFIX + "0-" + PeriodCommands.CLOSED;
+        history.close("2026-03");
+        document(report(1, 0, closing));
+        history.accept("late.csv", 1, "South", "2026-03-20T08:00", "'Jam', 300, 1");
+        document(report(2, 0, closing));
+        history.accept("later.csv", 1, "East", "2026-03-21T08:00", "'Jam', 4000, 1");
+        Path third = document(report(3, 0, closing));
+
+        assertThat(DocumentTexts.docx(third))
+                .endsWith(
+                        "Revision 3. Since revision 1 (change 3), in all rows of the period: 2 rows added.",
+                        "East: 1 row added.",
+                        "South: 1 row added.",
+                        "Of these changes, since revision 2: 1 row added.");
+        assertThat(document(report(3, 5))).hasSameBinaryContentAs(third);
+
+        history.close("2026-03"); // it was reopened
+        assertThat(DocumentTexts.docx(document(report(4, 0, closing))))
+                .endsWith("Revision 4. Since revision 3 (change 5), in all rows of the period: nothing has changed.");
+        history.accept("last.csv", 1, "West", "2026-03-22T08:00", "'Jam', 60000, 1");
+        assertThat(DocumentTexts.docx(document(report(5, 0, closing))))
+                .endsWith(
+                        "Revision 5. Since revision 4 (change 6), in all rows of the period: 1 row added.",
+                        "West: 1 row added.");
     }
 
     @Test

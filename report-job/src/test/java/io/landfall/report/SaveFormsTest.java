@@ -10,7 +10,9 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormRefusedException;
 import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.form.saved.ReportPlan.Aggregate;
 import io.landfall.contract.form.saved.ReportPlan.Figure;
@@ -249,6 +251,24 @@ class SaveFormsTest {
 
         assertThat(execute(FORM.with(Argument.VERSION, 1))).isEqualTo("«mine» is saved as version 3.");
         assertThat(report("mine")).containsExactly("5 rows", "Lacks the rejected rows of: north-03.csv.");
+    }
+
+    @Test
+    void anUploadWithAnOccasionOfItsOwnLeavesTheStandardReport() throws IOException {
+        execute(uploading(Map.of("template.docx", template("Old {{COUNT()}}"))).with(Argument.FORM, "old"));
+        execute(uploading(Map.of("template.docx", template("Memo {{COUNT()}}")))
+                .with(Argument.SCHEDULE, Json.text(FormSchedule.NONE.on(Occasion.CHANGE))));
+        execute(uploading(Map.of("template.docx", template("New memo {{COUNT()}}"))));
+
+        assertThat(sales.report(new ReportScope.PeriodReport("sales", Extent.ALL, "all")))
+                .contains("Old 5");
+        assertThat(report("mine")).contains("New memo 5");
+
+        for (String form : List.of("mine", "old")) {
+            execute(FORM.with(Argument.FORM, form)
+                    .with(Argument.SCHEDULE, Json.text(FormSchedule.NONE.on(Occasion.STANDARD))));
+            assertThat(store.reportOf("sales").map(FormVersion::form)).contains(form);
+        }
     }
 
     @Test

@@ -2,7 +2,10 @@ package io.landfall.report;
 
 import io.landfall.contract.dataset.ContractReader;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.history.CalendarPeriod;
 import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.ClosedPeriod;
+import io.landfall.contract.internal.history.Closing;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.HistoryLayout;
@@ -170,6 +173,27 @@ final class TestHistory {
                                 false)),
                         new Effect(List.of(effect)))));
         return version;
+    }
+
+    /** Closes a period, a day after the last change. */
+    void close(String period) throws IOException {
+        passDay();
+        number++;
+        ClosedPeriod closed =
+                new ClosedPeriod(CalendarPeriod.parse(period).orElseThrow(), now, "", number, 0, Optional.empty());
+        write(
+                HistoryLayout.change(dataset, number),
+                Json.bytes(new Change(
+                        number,
+                        new Change.Cause(Change.Kind.CLOSING, "", now, "", Message.NONE, 0),
+                        contract.sha256(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Effect.NONE,
+                        Optional.of(new Closing(List.of(closed), List.of(), List.of(), List.of())))));
     }
 
     void write(String path, byte[] content) throws IOException {

@@ -1,7 +1,5 @@
 package io.landfall.bot.report;
 
-import io.landfall.totals.report.PeriodCommands;
-import java.util.Optional;
 import io.landfall.bot.page.server.WebCommands;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
@@ -12,7 +10,9 @@ import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.FormSchedule.Recipients;
 import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.json.Json;
+import io.landfall.totals.report.PeriodCommands;
 import java.util.List;
+import java.util.Optional;
 
 /** Who gets the automatic reports of saved forms. They are noted when one is requested, so that delivering it needs no HDFS. */
 public final class FormRecipients {

@@ -1,7 +1,5 @@
 package io.landfall.bot.report;
 
-import java.util.stream.Stream;
-import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.bot.chat.command.BotCommand;
 import io.landfall.bot.chat.command.ButtonAction;
 import io.landfall.bot.chat.command.ButtonCall;
@@ -20,6 +18,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.event.EventData.Dataset;
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.text.UntrustedText;
 import java.time.Clock;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** {@code /report}: offers the datasets, or asks for the report of one; its buttons do the same. The title of a saved form may follow the dataset. */
 public final class ReportCommand implements BotCommand, ButtonAction {
@@ -60,7 +60,10 @@ public final class ReportCommand implements BotCommand, ButtonAction {
     @Override
     public boolean understands(CommandCall asked) {
         return ReportArguments.of(
-                        named(asked.arguments()).words(), asked.arguments().subList(0, 1), LocalDate.now(clock), asked.texts())
+                        named(asked.arguments()).words(),
+                        asked.arguments().subList(0, 1),
+                        LocalDate.now(clock),
+                        asked.texts())
                 instanceof ReportArguments.Report;
     }
 
@@ -76,7 +79,10 @@ public final class ReportCommand implements BotCommand, ButtonAction {
                             || form.title().strip().replaceAll("(?U)\\s+", " ").equalsIgnoreCase(typed))
                     .findFirst();
             if (found.isPresent()) {
-                return new Named(found, Stream.concat(Stream.of(words.get(0)), words.stream().skip(end)).toList());
+                return new Named(
+                        found,
+                        Stream.concat(Stream.of(words.get(0)), words.stream().skip(end))
+                                .toList());
             }
         }
         return new Named(Optional.empty(), words);
@@ -119,7 +125,8 @@ public final class ReportCommand implements BotCommand, ButtonAction {
     }
 
     /** A mistyped name in a list would give a report of the other files. */
-    private static Optional<String> unknownName(Transaction transaction, CommandCall asked, String dataset, List<String> names) {
+    private static Optional<String> unknownName(
+            Transaction transaction, CommandCall asked, String dataset, List<String> names) {
         return names.stream()
                 .filter(name -> names.size() > 1 && asked.person().sees(dataset) && !ReportArguments.isPattern(name))
                 .filter(name -> new FileStates()
@@ -149,7 +156,11 @@ public final class ReportCommand implements BotCommand, ButtonAction {
     }
 
     private Content.Text request(
-            Transaction transaction, CommandCall asked, Dataset dataset, Optional<FormVersion> form, ReportArguments.Report wanted) {
+            Transaction transaction,
+            CommandCall asked,
+            Dataset dataset,
+            Optional<FormVersion> form,
+            ReportArguments.Report wanted) {
         Map<String, String> arguments = new TreeMap<>(Map.of("dataset", dataset.dataset()));
         wanted.files().ifPresent(names -> arguments.put("files", names));
         form.ifPresent(saved -> arguments.putAll(saved.report(clock.instant()).arguments()));
@@ -188,20 +199,23 @@ public final class ReportCommand implements BotCommand, ButtonAction {
         List<FormVersion> forms = known.stream()
                 .flatMap(dataset -> datasets.forms(dataset.dataset()).stream())
                 .toList();
-        forms.stream().findFirst().ifPresent(form -> text.line()
-                .say("report.which-form")
-                .line()
-                .code(String.join(
-                        " ",
-                        "/report",
-                        UntrustedText.line(datasets.title(form.dataset()), MAX_TITLE_LENGTH),
-                        UntrustedText.line(form.title(), MAX_TITLE_LENGTH),
-                        texts.get("report.last-month"))));
+        forms.stream()
+                .findFirst()
+                .ifPresent(form -> text.line()
+                        .say("report.which-form")
+                        .line()
+                        .code(String.join(
+                                " ",
+                                "/report",
+                                UntrustedText.line(datasets.title(form.dataset()), MAX_TITLE_LENGTH),
+                                UntrustedText.line(form.title(), MAX_TITLE_LENGTH),
+                                texts.get("report.last-month"))));
         List<List<Button>> buttons = Stream.concat(
                         known.stream().flatMap(dataset -> button(dataset.title(), dataset.dataset())),
-                        forms.stream().flatMap(form -> button(
-                                form.title() + " · " + datasets.title(form.dataset()),
-                                form.dataset() + "/" + form.form())))
+                        forms.stream()
+                                .flatMap(form -> button(
+                                        form.title() + " · " + datasets.title(form.dataset()),
+                                        form.dataset() + "/" + form.form())))
                 .limit(MOST_BUTTONS)
                 .map(List::of)
                 .toList();

@@ -13,6 +13,7 @@ import io.landfall.bot.text.Texts;
 import io.landfall.contract.event.EventData;
 import io.landfall.contract.event.StageEvent;
 import io.landfall.contract.text.UntrustedText;
+import io.landfall.totals.report.PeriodCommands;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,7 +90,7 @@ public final class ReportDeliveries implements DeliveryReaction {
                 new HtmlText(texts).text("📊 ").sentence(report.title()).line();
         caption.dataset(datasets.title(report.dataset())).text(" · ");
         caption.say("period", texts.day(report.from()), texts.day(report.to()));
-        if (report.revision() > 1) {
+        if (report.revision() > 1 && !PeriodCommands.isDraft(report.commandId())) {
             caption.line().say("report.revision", report.revision());
         }
         List<Content.Document> documents = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.totals.figure.FormColumns;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,9 +21,11 @@ public record SavedReports(FormStore store) {
         return following(contract, List.of(Occasion.CHANGE), hasStandard);
     }
 
-    /** Those of a closed period. */
+    /** Those of a closed period. A form that follows each run of a recording is not meant for many runs. */
     public List<FormVersion> onClosing(DatasetContract contract) throws IOException {
-        return following(contract, List.of(Occasion.CHANGE, Occasion.CLOSING), true);
+        boolean hasRuns = Recording.of(contract).isPresent();
+        return following(
+                contract, hasRuns ? List.of(Occasion.CLOSING) : List.of(Occasion.CHANGE, Occasion.CLOSING), true);
     }
 
     /** Whether an uploaded workbook can't be filled yet, since no one has confirmed the figures of its columns. */
@@ -34,9 +37,10 @@ public record SavedReports(FormStore store) {
     /** An edited copy of the contract's form is the standard report, which must not be made twice. */
     private List<FormVersion> following(DatasetContract contract, List<Occasion> occasions, boolean hasStandard)
             throws IOException {
-        List<String> standard = hasStandard && store.reportOf(contract.dataset()).isEmpty()
-                ? ReportBinding.formsOf(contract)
-                : List.of();
+        List<String> standard =
+                hasStandard && store.reportOf(contract.dataset()).isEmpty()
+                        ? ReportBinding.formsOf(contract)
+                        : List.of();
         List<FormVersion> forms = new ArrayList<>();
         for (FormVersion form : store.newest()) {
             if (form.dataset().equals(contract.dataset())

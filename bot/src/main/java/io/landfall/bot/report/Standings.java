@@ -5,6 +5,7 @@ import io.landfall.bot.state.dataset.Histories;
 import io.landfall.contract.command.Argument;
 import io.landfall.contract.command.Request;
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.totals.report.OtherRows;
 import io.landfall.totals.report.Outdating;
 import io.landfall.totals.report.PeriodCommands;
@@ -24,6 +25,7 @@ final class Standings {
     private final Reports reports;
     private final Histories histories;
     private final Map<String, Request> requests = new HashMap<>();
+    private final Map<String, Boolean> hasDrafts = new HashMap<>();
 
     Standings(Transaction transaction, Reports reports, Histories histories) {
         this.transaction = transaction;
@@ -68,8 +70,7 @@ final class Standings {
         return new Standing(
                 made,
                 changes,
-                again.with(
-                        Argument.REVISION, nextRevision(successor.orElse(made).report())),
+                again.with(Argument.REVISION, nextRevision(successor.orElse(made))),
                 successor,
                 copy(made));
     }
@@ -80,9 +81,34 @@ final class Standings {
                         == PeriodCommands.isOfClosedPeriod(report.commandId());
     }
 
-    /** Only an acceptance continues the revisions of a closed period. */
-    private static int nextRevision(ReportReady report) {
-        return PeriodCommands.isOfClosedPeriod(report.commandId()) ? 1 : report.revision() + 1;
+    /** Only an acceptance continues the revisions of a closed period, and drafts have none to continue. */
+    private int nextRevision(Reports.Made made) {
+        ReportReady report = made.report();
+        return PeriodCommands.isOfClosedPeriod(report.commandId()) || isDraft(made) ? 1 : report.revision() + 1;
+    }
+
+    /** In a dataset that has drafts, what a person requests for an open period is one too. */
+    private boolean isDraft(Reports.Made made) {
+        ReportReady report = made.report();
+        if (report.isAutomatic() || request(made).find(Argument.FILES).isPresent()) {
+            return PeriodCommands.isDraft(report.commandId());
+        }
+        return hasDrafts.computeIfAbsent(report.dataset(), this::hasDrafts)
+                && !histories
+                        .read(
+                                report.dataset(),
+                                state -> state.closed().stream()
+                                        .map(ClosedPeriod::period)
+                                        .anyMatch(period -> !report.from().isBefore(period.first())
+                                                && !report.to().isAfter(period.last())))
+                        .orElse(false);
+    }
+
+    private boolean hasDrafts(String dataset) {
+        return transaction.exists(
+                "select 1 from command_record where starts_with(command_id, ?) and strpos(command_id, ?) = 0",
+                PeriodCommands.prefix(dataset, Optional.empty()),
+                PeriodCommands.CLOSED);
     }
 
     private Optional<Request> copy(Reports.Made made) {

@@ -2,6 +2,7 @@ package io.landfall.report.job;
 
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.internal.history.Change;
+import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.contract.internal.history.History;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.json.Json;
@@ -15,6 +16,7 @@ import io.landfall.totals.report.OtherRows;
 import io.landfall.totals.report.PeriodCommands;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,7 @@ final class PeriodRevisions {
      * @param savedForm the number of the form's version; 0 for an installed form
      * @param closed whether it is of a closed period, whose revisions have numbers of their own
      * @param reportId empty if 1.2 made it
+     * @param previous the revision before it, if that is not {@code since}
      */
     record Revision(
             int number,
@@ -56,7 +59,20 @@ final class PeriodRevisions {
             Optional<Movements.Since> since,
             boolean closed,
             Optional<List<OtherRows>> others,
-            Optional<String> reportId) {}
+            Optional<String> reportId,
+            Optional<Movements.Since> previous) {
+
+        List<Movements.Since> compared() {
+            return Stream.concat(since.stream(), previous.stream()).toList();
+        }
+
+        /** A report's id ends with that of its command. */
+        boolean isDraft() {
+            return !closed
+                    && reportId.filter(id -> id.contains("-" + PeriodCommands.PREFIX))
+                            .isPresent();
+        }
+    }
 
     private record Listed(String name, int number, long change, boolean isAutomatic, boolean isClosed) {}
 
@@ -95,15 +111,51 @@ final class PeriodRevisions {
         return at(shown).flatMap(Revision::reportId);
     }
 
-    /** The one before the requested one. An automatic report follows the automatic one, which its readers have got. */
-    Optional<Movements.Since> before(long change) throws IOException {
-        int own = isOnChange ? next(change) : revision;
-        return listed().filter(known -> known.number() < own && known.change() <= change)
+    /**
+     * What the requested revision is compared with. A draft is compared with nothing, and nothing with a draft.
+     * A closed period has the report of its closing first, and then the last revision if that is another one.
+     */
+    List<Movements.Since> before(History history, Days days, long change) throws IOException {
+        if (isOnChange) {
+            return List.of();
+        }
+        List<Listed> earlier = listed().filter(known -> known.number() < revision && known.change() <= change)
                 .filter(known -> known.isClosed() == isClosed)
-                .max(Comparator.comparingInt(Listed::number)
+                .sorted(Comparator.comparingInt(Listed::number)
                         .thenComparing(known -> isAutomatic && known.isAutomatic())
-                        .thenComparingLong(Listed::change))
-                .map(known -> new Movements.Since(known.number(), known.change()));
+                        .thenComparingLong(Listed::change)
+                        .reversed())
+                .toList();
+        for (Listed last : earlier) {
+            if (!last.isAutomatic() || read(last).filter(Revision::isDraft).isEmpty()) {
+                Listed signed = isClosed ? signed(history, days, earlier) : last;
+                return Stream.of(signed, last)
+                        .distinct()
+                        .map(known -> new Movements.Since(known.number(), known.change()))
+                        .toList();
+            }
+        }
+        return List.of();
+    }
+
+    /** The first one since the period was closed. A period that is closed again has none yet, and takes the last one. */
+    private static Listed signed(History history, Days days, List<Listed> newestFirst) throws IOException {
+        Instant closing = history.state().closed().stream()
+                .filter(closed -> days.equals(
+                        new Days(closed.period().first(), closed.period().last())))
+                .map(ClosedPeriod::at)
+                .findFirst()
+                .orElse(Instant.MIN);
+        Listed signed = newestFirst.get(0);
+        for (Listed known : newestFirst) {
+            if (history.change(known.change())
+                    .filter(shown -> shown.cause().at().isBefore(closing))
+                    .isPresent()) {
+                break;
+            }
+            signed = known;
+        }
+        return signed;
     }
 
     /** The one that was made as of a change: the requested revision, or else the highest. */
@@ -117,11 +169,13 @@ final class PeriodRevisions {
                         .thenComparing(Listed::isClosed)
                         .thenComparingInt(Listed::number)
                         .thenComparing(Listed::isAutomatic));
-        return found.isEmpty()
-                ? Optional.empty()
-                : new HadoopFiles(files, root)
-                        .read(folder + "/" + found.get().name())
-                        .map(json -> Json.read(json, Revision.class));
+        return found.isEmpty() ? Optional.empty() : read(found.get());
+    }
+
+    private Optional<Revision> read(Listed known) throws IOException {
+        return new HadoopFiles(files, root)
+                .read(folder + "/" + known.name())
+                .map(json -> Json.read(json, Revision.class));
     }
 
     /** The number of a new one. One that is asked for skips those of the same change that have read other rows or rules of another dataset. */

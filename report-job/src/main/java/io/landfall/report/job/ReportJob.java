@@ -395,15 +395,16 @@ public final class ReportJob implements AutoCloseable {
         boolean isRevision =
                 change > 0 && request.onFile().isEmpty() && request.change().isEmpty();
         PeriodRevisions revisions = revisions(request, basis.form());
-        Optional<Movements.Since> since =
-                isRevision ? revisions.before(change) : basis.original().flatMap(PeriodRevisions.Revision::since);
+        List<Movements.Since> compared = isRevision
+                ? followed(request.dataset()).read(history -> revisions.before(history, source.days(), change))
+                : basis.original().map(PeriodRevisions.Revision::compared).orElse(List.of());
         List<Message> moved = new ArrayList<>();
         if (source.extent().isClosed()) {
             moved.add(Message.of("closing.report")
                     .with("revision", source.extent().revision()));
         }
-        if (since.isPresent()) {
-            moved.addAll(followed(request.dataset()).read(history -> Movements.of(source, history, since.get())));
+        if (!compared.isEmpty()) {
+            moved.addAll(followed(request.dataset()).read(history -> Movements.of(source, history, compared)));
         }
         SparkSession session = spark.session();
         TimeLimit time = new TimeLimit(session, timeLimit);
@@ -420,10 +421,11 @@ public final class ReportJob implements AutoCloseable {
                         change,
                         basis.contract().sha256(),
                         basis.saved().map(FormVersion::number).orElse(0),
-                        since,
+                        compared.stream().findFirst(),
                         source.extent().isClosed(),
                         record.others(),
-                        Optional.of(reportId)));
+                        Optional.of(reportId),
+                        compared.stream().skip(1).findFirst()));
             }
             outbox.record(request.dataset(), baseName(request, reportId, report.from(), report.to()), record);
             return new Ready(report, record.madeAt());
@@ -469,7 +471,7 @@ public final class ReportJob implements AutoCloseable {
         try (FilledForm report = FilledForm.of(source, queries, printer())) {
             title = named(request, source, source.marked(report.title()));
             fileName = named(request, source, source.marked(report.fileName()));
-            written = documents.write(dataset, documentName(source, fileName, baseName), report);
+            written = documents.write(dataset, documentName(request, source, fileName, baseName), report);
         }
         ReportReady ready = new ReportReady(
                 reportId,
@@ -508,13 +510,14 @@ public final class ReportJob implements AutoCloseable {
     }
 
     /** What the documents are called in the outbox: as their record, unless the form or the contract asks for the file name. */
-    private String documentName(ReportSource source, String fileName, String baseName) throws IOException {
+    private String documentName(ReportScope request, ReportSource source, String fileName, String baseName)
+            throws IOException {
         if (source.form().file().outbox() != FormFile.OutboxName.FILE_NAME
                 && !source.names().isFileNameInOutbox()) {
             return baseName;
         }
         int revision = source.extent().revision();
-        String wanted = revision == 1
+        String wanted = revision == 1 || PeriodCommands.isDraft(request.command())
                 ? fileName
                 : Message.of("form.revision")
                         .with("name", fileName)

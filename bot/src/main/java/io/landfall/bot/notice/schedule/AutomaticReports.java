@@ -1,13 +1,12 @@
 package io.landfall.bot.notice.schedule;
 
-import io.landfall.bot.report.ReportRequests;
-import io.landfall.contract.command.Request;
-import io.landfall.contract.internal.history.Version;
 import io.landfall.bot.chat.outgoing.OutgoingEvents;
 import io.landfall.bot.report.FormRecipients;
+import io.landfall.bot.report.ReportRequests;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.file.FileStates;
 import io.landfall.contract.command.Argument;
+import io.landfall.contract.command.Request;
 import io.landfall.contract.command.Verb;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
@@ -15,6 +14,7 @@ import io.landfall.contract.event.EventData.Command;
 import io.landfall.contract.event.EventData.ReportReady;
 import io.landfall.contract.form.saved.FormSchedule;
 import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.schedule.Delivery;
@@ -107,7 +107,11 @@ final class AutomaticReports {
                 .with(Argument.FILES, ReportRequests.pattern(run.name()))
                 .with(Argument.VERSIONS, run.id());
         String occasion = form.form() + "/" + run.stored().file().key();
-        publish(transaction, FormSchedule.COMMAND_PREFIX + FileRef.idOf(form.dataset(), occasion), request.arguments(), now);
+        publish(
+                transaction,
+                FormSchedule.COMMAND_PREFIX + FileRef.idOf(form.dataset(), occasion),
+                request.arguments(),
+                now);
     }
 
     /** Asks for the next draft of the report of a period, or of all days. Without a saved form, it is the standard report. */
@@ -116,12 +120,18 @@ final class AutomaticReports {
     }
 
     /** The same for a closed period, whose revisions are counted apart from the drafts. */
-    void closedPeriod(Transaction transaction, DatasetContract contract, Optional<FormVersion> form, Days days, Instant now) {
+    void closedPeriod(
+            Transaction transaction, DatasetContract contract, Optional<FormVersion> form, Days days, Instant now) {
         next(transaction, contract, form, days, true, now);
     }
 
     private void next(
-            Transaction transaction, DatasetContract contract, Optional<FormVersion> form, Days days, boolean isClosed, Instant now) {
+            Transaction transaction,
+            DatasetContract contract,
+            Optional<FormVersion> form,
+            Days days,
+            boolean isClosed,
+            Instant now) {
         String prefix = periodPrefix(contract, form, days) + (isClosed ? PeriodCommands.CLOSED : "");
         Map<String, String> arguments = new TreeMap<>(
                 days.equals(Days.ALL)

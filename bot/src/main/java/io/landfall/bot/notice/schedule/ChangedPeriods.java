@@ -1,18 +1,18 @@
 package io.landfall.bot.notice.schedule;
 
-import io.landfall.contract.internal.history.Version;
-import java.util.HashSet;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Effect;
+import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.DeliveryRules;
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -39,7 +39,8 @@ final class ChangedPeriods {
     ChangedPeriods(DatasetContract contract, boolean isOfSavedForm) {
         this.rules = TotalRules.of(contract);
         this.calendar = contract.arrival().deliveries().orElse(DeliveryRules.MONTHLY);
-        this.hasDates = isOfSavedForm || contract.report().filter(ChangedPeriods::hasDates).isPresent();
+        this.hasDates = isOfSavedForm
+                || contract.report().filter(ChangedPeriods::hasDates).isPresent();
     }
 
     private static boolean hasDates(ReportBinding report) {
@@ -76,7 +77,9 @@ final class ChangedPeriods {
 
     /** The files of these changes that count. */
     List<Version> files(DatasetState state) {
-        return state.counting().stream().filter(version -> versions.contains(version.id())).toList();
+        return state.counting().stream()
+                .filter(version -> versions.contains(version.id()))
+                .toList();
     }
 
     /** Whether there are too many periods to report each. */

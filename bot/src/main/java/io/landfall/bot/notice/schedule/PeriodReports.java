@@ -1,12 +1,7 @@
 package io.landfall.bot.notice.schedule;
 
-import io.landfall.bot.report.SavedReports;
-import io.landfall.contract.internal.recording.Recording;
-import io.landfall.contract.internal.history.Change;
-import io.landfall.contract.internal.history.Version;
-import io.landfall.contract.form.saved.FormStore;
-import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.bot.chat.outgoing.OutgoingEvents;
+import io.landfall.bot.report.SavedReports;
 import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.dataset.Datasets;
@@ -14,11 +9,16 @@ import io.landfall.bot.state.dataset.Histories;
 import io.landfall.bot.state.file.FileGroup;
 import io.landfall.bot.state.file.FileStates;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.form.saved.FormStore;
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.history.CalendarPeriod;
+import io.landfall.contract.internal.history.Change;
 import io.landfall.contract.internal.history.ClosedPeriod;
 import io.landfall.contract.internal.history.DatasetState;
 import io.landfall.contract.internal.history.Decision.Status;
 import io.landfall.contract.internal.history.History;
+import io.landfall.contract.internal.history.Version;
+import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.total.Days;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.ledger.LedgerFiles;
@@ -225,9 +225,11 @@ public final class PeriodReports {
     }
 
     /** Each report has its own place in the history. For a saved form, changes from before its last version don't count. */
-    private void report(DatasetContract contract, Optional<FormVersion> form, long newest, Instant now) throws IOException {
+    private void report(DatasetContract contract, Optional<FormVersion> form, long newest, Instant now)
+            throws IOException {
         String dataset = contract.dataset();
-        String prefix = "reported:" + dataset + form.map(own -> "/" + own.form()).orElse("") + ":";
+        String prefix =
+                "reported:" + dataset + form.map(own -> "/" + own.form()).orElse("") + ":";
         long reported = database.inTransaction(transaction -> moments.names(transaction, prefix)).stream()
                 .mapToLong(name -> Long.parseLong(name.substring(prefix.length())))
                 .max()

@@ -1,13 +1,13 @@
 package io.landfall.bot.page.form;
 
-import io.landfall.contract.form.saved.FormVersion;
-import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.bot.mail.MailAccount;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.form.saved.FormRefusedException;
 import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.FormSchedule.Recipients;
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.form.saved.ReportPeriod;
 import io.landfall.contract.form.saved.ReportPlan;
 import io.landfall.contract.internal.formula.TwoReadings;
@@ -174,7 +174,8 @@ record BuilderFields(Map<String, List<String>> values, Texts texts) {
                 period(),
                 times.cron(),
                 zone(),
-                new Recipients(values.containsKey("subscribers"), all("people", "\\d+", Long::valueOf), addresses()), occasion);
+                new Recipients(values.containsKey("subscribers"), all("people", "\\d+", Long::valueOf), addresses()),
+                occasion);
     }
 
     private List<String> addresses() {

@@ -104,7 +104,8 @@ public final class BuilderPages implements WebFeature {
                         "hasNewSettings",
                         context.queryParam("saved") != null,
                         "isReport",
-                        saved.isPresent() && forms.store().reportOf(contract.dataset()).equals(saved),
+                        saved.isPresent()
+                                && forms.store().reportOf(contract.dataset()).equals(saved),
                         "view",
                         new BuilderView(
                                 offers(context, contract),
@@ -147,7 +148,8 @@ public final class BuilderPages implements WebFeature {
     private void save(Context context) throws IOException, InterruptedException {
         commands.permit(context, Verb.FORM.role(), "form " + context.pathParam("dataset"));
         BuilderFields fields = new BuilderFields(context.formParamMap(), Pages.texts(context));
-        Request request = forms.change(context).with(Argument.SCHEDULE, Json.text(fields.schedule(forms.inForce(context))));
+        Request request =
+                forms.change(context).with(Argument.SCHEDULE, Json.text(fields.schedule(forms.inForce(context))));
         commands.answer(
                 context,
                 fields.hasPlan()

@@ -1,8 +1,5 @@
 package io.landfall.bot.page.form;
 
-import io.landfall.contract.json.Json;
-import io.landfall.contract.form.saved.FormSchedule.Occasion;
-import io.landfall.contract.form.saved.FormSchedule;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -19,8 +16,11 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.ReportBinding;
 import io.landfall.contract.form.saved.FormArchive;
 import io.landfall.contract.form.saved.FormRefusedException;
+import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.FormStore;
 import io.landfall.contract.form.saved.FormVersion;
+import io.landfall.contract.json.Json;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.store.ContractFiles;
 import io.landfall.contract.text.UntrustedText;

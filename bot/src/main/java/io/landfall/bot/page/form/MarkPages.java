@@ -1,6 +1,5 @@
 package io.landfall.bot.page.form;
 
-import io.landfall.bot.report.SavedReports;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import io.javalin.router.JavalinDefaultRoutingApi;
@@ -8,6 +7,7 @@ import io.landfall.bot.page.server.Pages;
 import io.landfall.bot.page.server.Visitors;
 import io.landfall.bot.page.server.WebFeature;
 import io.landfall.bot.report.Reports;
+import io.landfall.bot.report.SavedReports;
 import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.dataset.Datasets;
 import io.landfall.bot.state.dataset.Histories;

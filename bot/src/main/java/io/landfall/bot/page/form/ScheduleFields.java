@@ -1,16 +1,16 @@
 package io.landfall.bot.page.form;
 
-import io.landfall.contract.form.saved.FormSchedule.Occasion;
-import java.util.Optional;
-import java.util.Map;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.form.saved.FormSchedule;
+import io.landfall.contract.form.saved.FormSchedule.Occasion;
 import io.landfall.contract.form.saved.ReportPeriod;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.time.format.TextStyle;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
  */
 public record ScheduleFields(String every, int day, int weekday, LocalTime time) {
     /** How often a report can be made. */
-    public static final List<String> EVERY = List.of("never", "change", "closing", "day", "week", "month", "quarter", "year");
+    public static final List<String> EVERY =
+            List.of("never", "change", "closing", "day", "week", "month", "quarter", "year");
 
     /** The place of an uploaded form that is a further report. */
     public static final String ADDED = "added";
@@ -31,16 +32,17 @@ public record ScheduleFields(String every, int day, int weekday, LocalTime time)
     /** The place of one that replaces the contract's form. */
     public static final String STANDARD = "standard";
 
-    private static final Map<String, Occasion> OCCASIONS = Map.of("change", Occasion.CHANGE, "closing", Occasion.CLOSING);
+    private static final Map<String, Occasion> OCCASIONS =
+            Map.of("change", Occasion.CHANGE, "closing", Occasion.CLOSING);
     private static final Pattern CRON = Pattern.compile("(\\d+) (\\d+) (\\d+|\\*) (\\*|1|1,4,7,10) ([1-7*])");
 
     /** Those of a saved schedule. */
     public static ScheduleFields of(FormSchedule schedule) {
         ScheduleFields times = of(schedule.cron());
-        return OCCASIONS.keySet().stream()
-                .filter(every -> schedule.follows(OCCASIONS.get(every)))
+        return OCCASIONS.entrySet().stream()
+                .filter(every -> schedule.follows(every.getValue()))
                 .findFirst()
-                .map(every -> new ScheduleFields(every, times.day(), times.weekday(), times.time()))
+                .map(every -> new ScheduleFields(every.getKey(), times.day(), times.weekday(), times.time()))
                 .orElse(times);
     }
 

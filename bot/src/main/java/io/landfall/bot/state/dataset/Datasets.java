@@ -1,6 +1,5 @@
 package io.landfall.bot.state.dataset;
 
-import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.bot.state.database.Database;
 import io.landfall.bot.state.database.Transaction;
 import io.landfall.bot.state.event.EventReaction;
@@ -10,6 +9,7 @@ import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.event.EventData.Dataset;
 import io.landfall.contract.event.EventData.DatasetsChanged;
 import io.landfall.contract.event.StageEvent;
+import io.landfall.contract.form.saved.FormVersion;
 import io.landfall.contract.internal.comparison.OlderContracts;
 import io.landfall.contract.internal.deletion.Deletion;
 import io.landfall.contract.internal.history.Version;

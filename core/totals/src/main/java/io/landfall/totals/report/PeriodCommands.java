@@ -1,7 +1,7 @@
 package io.landfall.totals.report;
 
-import io.landfall.contract.layout.FileRef;
 import io.landfall.contract.event.EventData.ReportReady;
+import io.landfall.contract.layout.FileRef;
 import java.util.Optional;
 
 /** The commands that ask for the reports of {@code onChange}, and of closed periods. */
@@ -24,6 +24,11 @@ public final class PeriodCommands {
         return commandId
                 .filter(id -> id.startsWith(PREFIX) && !isOfClosedPeriod(commandId))
                 .map(id -> id.substring(0, id.lastIndexOf('-')));
+    }
+
+    /** Whether a command asks for a draft of an open period. Its revision only orders the drafts, and is not shown to people. */
+    public static boolean isDraft(Optional<String> commandId) {
+        return openPeriod(commandId).isPresent();
     }
 
     public static boolean isOfClosedPeriod(Optional<String> commandId) {

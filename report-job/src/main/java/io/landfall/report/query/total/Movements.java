@@ -38,19 +38,34 @@ public final class Movements {
     /** A revision, and the number of the last change that it shows. */
     public record Since(int revision, long change) {}
 
-    /** One sentence about all rows, and one for each sender and month. */
-    public static List<Message> of(ReportSource source, History history, Since since) throws IOException {
+    /** For the first of some revisions, one sentence about all rows, and one for each sender and month. Each further one gets one sentence. */
+    public static List<Message> of(ReportSource source, History history, List<Since> compared) throws IOException {
         Movements moved = new Movements(source);
+        Since since = compared.get(0);
+        List<Message> sentences = new ArrayList<>(List.of(moved.headline(since, moved.collect(history, since))));
+        sentences.addAll(moved.details());
+        for (Since later : compared.subList(1, compared.size())) {
+            sentences.add(Message.of("figures.moved-last")
+                    .with("before", later.revision())
+                    .with("effect", new Movements(source).collect(history, later)));
+        }
+        return sentences;
+    }
+
+    /** Adds up the changes after a revision, and returns their effect. If one can't be read, there are no details. */
+    private Message collect(History history, Since since) throws IOException {
         long newest = source.files().counted().change();
-        Message unlisted = Message.of("figures.many-changes").with("count", newest - since.change());
         for (long number = since.change() + 1; number <= newest; number++) {
             Optional<Change> change = newest - since.change() > MAX_CHANGES ? Optional.empty() : history.change(number);
             if (change.isEmpty()) {
-                return List.of(moved.headline(since, unlisted));
+                slices.clear();
+                hasOtherRules = false;
+                return Message.of("figures.many-changes").with("count", newest - since.change());
             }
-            moved.add(change.get());
+            add(change.get());
         }
-        return moved.sentences(since);
+        Message effect = slices.isEmpty() ? Message.of("figures.unmoved") : new Effect(slices, isInexact).inWords();
+        return hasOtherRows ? Message.of("figures.with-other-days").with("effect", effect) : effect;
     }
 
     private void add(Change change) {
@@ -87,11 +102,8 @@ public final class Movements {
                         .isPresent();
     }
 
-    private List<Message> sentences(Since since) {
-        Message effect = slices.isEmpty() ? Message.of("figures.unmoved") : new Effect(slices, isInexact).inWords();
+    private List<Message> details() {
         List<Message> sentences = new ArrayList<>();
-        sentences.add(headline(
-                since, hasOtherRows ? Message.of("figures.with-other-days").with("effect", effect) : effect));
         Map<String, List<Effect.Slice>> parts = slices.stream()
                 .sorted(Comparator.comparing(Effect.Slice::sender).thenComparing(Effect.Slice::month))
                 .filter(slice -> !name(slice).isEmpty())

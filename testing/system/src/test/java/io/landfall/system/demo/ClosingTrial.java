@@ -50,7 +50,7 @@ final class ClosingTrial {
         browser.await("tr.stored", "Центр март");
         findAnInvoice();
         open(MARCH);
-        browser.await(".periods .actions", "редакция 1"); // or it could be mistaken for the corrected report
+        browser.await(".periods .actions", "Черновик отчёта"); // or it could be mistaken for the corrected report
         goFromTheTotalToACell();
         correctIt();
         String reading = token("read");
@@ -108,7 +108,7 @@ final class ClosingTrial {
         browser.click(".near a[href$='2025-03']", "");
         browser.await(".total a", "159,50");
         Eventually.await("the corrected report", () -> report("").contains(SIGNED));
-        assertThat(report("Отчёт, редакция")).doesNotContain("период закрыт");
+        assertThat(report("Черновик отчёта")).doesNotContain("период закрыт");
         browser.click("[data-post$='2025-03/close']", "");
         browser.driver().switchTo().alert().accept(); // one office is missing
         browser.await("[data-post$='2025-03/reopen']");

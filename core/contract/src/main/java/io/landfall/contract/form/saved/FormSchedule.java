@@ -31,7 +31,7 @@ public record FormSchedule(
     public enum Occasion {
         /** A file with only marks takes the place of the contract's form, and so its occasions. */
         STANDARD,
-        /** Each run of a recording, or each changed period of a table; and all that {@link #CLOSING} has. */
+        /** Each run of a recording. For a table, each changed period, and all that {@link #CLOSING} has. */
         CHANGE,
         /** The closing of a period, and each change of it that is accepted. */
         CLOSING,

@@ -82,7 +82,8 @@ public final class FormStore {
         Map<String, FormVersion> forms = new LinkedHashMap<>();
         for (FormVersion version : log()) {
             if (version.dataset().equals(dataset)) {
-                if (version.step() != FormVersion.Step.SCHEDULED || version.schedule().follows(Occasion.STANDARD)) {
+                if (version.step() != FormVersion.Step.SCHEDULED
+                        || version.schedule().follows(Occasion.STANDARD)) {
                     forms.remove(version.form());
                 }
                 forms.put(version.form(), version);
