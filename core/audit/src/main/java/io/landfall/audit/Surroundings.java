@@ -85,6 +85,18 @@ final class Surroundings {
         return areYears || count;
     }
 
+    /** A form gives letters to the columns that name its lines, and numbers the others: "A, B, 7, 8". */
+    private static boolean numbersColumnsBehindLetters(LeftLine line) {
+        List<String> cells = line.row.texts();
+        List<String> numbers =
+                cells.stream().dropWhile(text -> text.matches("[АБВГДABC]")).toList();
+        return line.place == 0
+                && numbers.size() < cells.size()
+                && numbers.stream().allMatch(text -> text.matches("\\d{1,3}"))
+                && IntStream.range(1, numbers.size())
+                        .allMatch(at -> Integer.parseInt(numbers.get(at)) == Integer.parseInt(numbers.get(at - 1)) + 1);
+    }
+
     /** A heading may have a number to the left of its name, where rows have theirs. */
     private boolean isNumberedHeading(LeftLine line) {
         return line.isUnlike
@@ -148,6 +160,7 @@ final class Surroundings {
                                     && at > header
                                     && titles.contains(Cells.words(line.row)))
                             || hasCaptions(line)
+                            || numbersColumnsBehindLetters(line)
                             || hasOnlyItsNumber(line)
                             || isNumberedHeader(line)
                             || isNumberedHeading(line)

@@ -162,6 +162,26 @@ public record Column(
                 fromName);
     }
 
+    /** The same column in a table that lacks it. */
+    public Column withoutField() {
+        return new Column(
+                name,
+                source,
+                type,
+                required,
+                pattern,
+                minimum,
+                maximum,
+                allowed,
+                unit,
+                title,
+                presence,
+                0,
+                minimumFrom,
+                maximumFrom,
+                fromName.or(() -> Optional.of(COMPUTED)));
+    }
+
     /** Its title, followed by its unit unless the title has it already. */
     public String titleWithUnit() {
         return unit.filter(

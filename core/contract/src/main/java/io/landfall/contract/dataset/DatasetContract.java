@@ -232,6 +232,30 @@ public record DatasetContract(
                 series);
     }
 
+    /** The same contract with other values of the {@link ContractKeys}. */
+    public DatasetContract with(KeyValues keys) {
+        ReadingRules rules =
+                new ReadingRules(reading.mode(), reading.fromSheet(), reading.unpivot(), reading.replacements(), keys);
+        return new DatasetContract(
+                dataset,
+                title,
+                version,
+                sha256,
+                arrival,
+                format,
+                place,
+                csv,
+                columns,
+                fileRules,
+                preprocess,
+                sql,
+                report,
+                rules,
+                senders,
+                overview,
+                series);
+    }
+
     /** The value of one of {@link ContractKeys}, or its default. */
     public <T> T get(ContractKey<T> key) {
         return reading.keys().get(key);

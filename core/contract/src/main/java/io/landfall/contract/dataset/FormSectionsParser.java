@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Parses {@code landfall.formSections}. */
 final class FormSectionsParser {
@@ -24,7 +25,8 @@ final class FormSectionsParser {
             sections.add(new FormSection(
                     name,
                     headers(section.member("headers")),
-                    section.member("lines").texts()));
+                    section.member("lines").texts(),
+                    Optional.of(section.value().path("unit").asText()).filter(unit -> !unit.isEmpty())));
         }
         return new FormSections(sections);
     }

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param signs of text: the delimiter, then the quote and the escape character if there are any; of JSON lines: the line end, if
  *     it has no line feed; of DBF: the charset
- * @param cuts of aligned text: the character at which each field after the first begins, from 0
+ * @param cuts of aligned text: the character at which each field after the first begins, from 0; of a part of a sheet: its first and last line
  * @param place of JSON and XML: the path to the rows, empty for the top; of a workbook: the name of the sheet
  * @param names of JSON: the name for the keys, or the names for the values of each array; of named lines: all names; of a
  *     ruler: a sign that serves as its bar

@@ -109,13 +109,19 @@ public record TableLayout(
                 && !first.syntax().sheet().isEmpty()
                 && tables.stream()
                         .anyMatch(table -> table.entry() != first.entry()
-                                || !table.syntax().equals(first.syntax()))) {
+                                || !table.syntax().sheet().equals(first.syntax().sheet()))) {
             words.add(Message.of("layout.more-sheets")
                     .with(
                             "sheets",
                             Phrases.first(
                                     tables.stream()
                                             .skip(1)
+                                            .filter(table ->
+                                                    table.syntax().cuts().isEmpty()
+                                                            || !table.syntax()
+                                                                    .sheet()
+                                                                    .equals(first.syntax()
+                                                                            .sheet()))
                                             .map(table -> table.syntax().sheet())
                                             .toList(),
                                     12)));

@@ -82,9 +82,10 @@ public record ContractDraft(
         for (SourceFile file : files) {
             samples.add(FileSample.read(file, charset, SampleSize.ALL, List.of()));
         }
-        String name = dataset.isEmpty()
-                ? CleanNames.dataset(FileKind.stem(files.get(0).name()))
-                : dataset;
+        String stem = SectionsDraft.fits(samples)
+                ? SectionsDraft.nameOfForm(samples.get(0))
+                : FileKind.stem(files.get(0).name());
+        String name = dataset.isEmpty() ? CleanNames.dataset(stem) : dataset;
         return TableDraft.of(samples, name, "", questions).triedOn(files);
     }
 

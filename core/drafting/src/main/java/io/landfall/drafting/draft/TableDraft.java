@@ -58,6 +58,13 @@ final class TableDraft {
      */
     static ContractDraft of(List<FileSample> samples, String dataset, String title, Questions questions)
             throws IOException {
+        return SectionsDraft.fits(samples)
+                ? SectionsDraft.of(samples, dataset, title, questions)
+                : ofOneTable(samples, dataset, title, questions);
+    }
+
+    static ContractDraft ofOneTable(List<FileSample> samples, String dataset, String title, Questions questions)
+            throws IOException {
         DraftDates.settleOrder(samples);
         DraftAsker asker = new DraftAsker(questions);
         List<FileSample> files = answered(samples, asker, questions);
@@ -139,6 +146,7 @@ final class TableDraft {
                 .map(lead.found().names()::get)
                 .toList();
         boolean unpivots = periods.size() >= MIN_PERIODS
+                && lead.section().isEmpty()
                 && !areNumbered(periods, lead.found().names())
                 && FoundRun.among(List.of(lead)).isEmpty()
                 && !questions

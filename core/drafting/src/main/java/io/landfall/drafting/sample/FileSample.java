@@ -57,6 +57,8 @@ public final class FileSample {
 
     private final Map<Boolean, Optional<LocalDate>> exactDates = new HashMap<>();
     private final String series;
+    private final List<FileSample> sections = new ArrayList<>();
+    private Optional<FoundSections.Head> section = Optional.empty();
     private int levels;
     /** The table whose header it has got. */
     private Optional<FoundTable> firstPart = Optional.empty();
@@ -86,6 +88,7 @@ public final class FileSample {
                     return asker.ask(question);
                 })
                 .marked(marks);
+        List<FoundSections.Found> found = List.of();
         try (Container container = Container.open(file.original(), ContentLimits.DEFAULT)) {
             int entry = largestTable(container, marks);
             FileFormat format = Formats.recognise(container, entry);
@@ -94,8 +97,13 @@ public final class FileSample {
                     like.isPresent() && format == FileFormat.CSV && container.kind() == Container.Kind.PLAIN
                             ? like.get().againIn(container, size, decisions)
                             : Optional.empty();
+            if (format.hasSheets() && marks.isEmpty()) {
+                found = FoundSections.of(format, Formats.book(format, container, entry));
+            }
             if (known.isPresent()) {
                 add(known.get());
+            } else if (!found.isEmpty()) {
+                add(found.get(0));
             } else if (format.hasSheets()) {
                 List<Sheet> sheets = GuessedSheets.of(Formats.book(format, container, entry), decisions);
                 for (Sheet sheet : sheets) {
@@ -110,6 +118,22 @@ public final class FileSample {
         }
         dateOfPath = findDateOfPath();
         series = FileDates.withoutPeriods(file.name());
+        for (FoundSections.Found each : found) {
+            sections.add(sections.isEmpty() ? this : new FileSample(this, each));
+        }
+    }
+
+    /** A further section of a form. */
+    private FileSample(FileSample first, FoundSections.Found found) throws IOException {
+        file = first.file;
+        charset = first.charset;
+        size = first.size;
+        marks = first.marks;
+        unpivots = false;
+        companions = first.companions;
+        series = first.series;
+        dateOfPath = first.dateOfPath;
+        add(found);
     }
 
     /** Reads a file with the likeliest answer to each question. */
@@ -239,6 +263,13 @@ public final class FileSample {
         return best;
     }
 
+    private void add(FoundSections.Found found) throws IOException {
+        section = Optional.of(found.head());
+        for (FoundTable.Opened table : found.tables()) {
+            add(table);
+        }
+    }
+
     private void add(FoundTable.Opened opened) throws IOException {
         FoundTable table = opened.table();
         levels = Math.max(levels, opened.levels());
@@ -325,6 +356,16 @@ public final class FileSample {
             column.unpivot = column.header;
             profiles.add(column);
         }
+    }
+
+    /** If the file is a form with several sections, a sample of each. This one is the first. */
+    public List<FileSample> sections() {
+        return sections;
+    }
+
+    /** Present if its tables are one section of a form. */
+    public Optional<FoundSections.Head> section() {
+        return section;
     }
 
     public SourceFile file() {

@@ -39,7 +39,10 @@ public final class Book implements Closeable {
     }
 
     public Sheet sheet(Syntax syntax) throws IOException {
-        return sheet(syntax.place()).transposed(syntax.transposedFrom());
+        Sheet whole = sheet(syntax.place()).transposed(syntax.transposedFrom());
+        return syntax.cuts().isEmpty()
+                ? whole
+                : whole.part(syntax.cuts().get(0), syntax.cuts().get(1));
     }
 
     /** The sheet with a name, or else with a number from 1. */

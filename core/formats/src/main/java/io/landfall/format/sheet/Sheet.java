@@ -35,6 +35,9 @@ public final class Sheet {
 
     Optional<UnreadableFileException> failure = Optional.empty();
 
+    /** The lines of a {@link #part}; empty for a whole sheet. */
+    List<Integer> cuts = List.of();
+
     private final String name;
     private final Map<Integer, Sheet> transposed = new HashMap<>();
 
@@ -70,7 +73,35 @@ public final class Sheet {
 
     /** How a layout names it. */
     public Syntax syntax() {
-        return Syntax.ofRecords(Syntax.Kind.SHEET, name, List.of()).transposed(transposedFrom);
+        return new Syntax(Syntax.Kind.SHEET, "", cuts, name, List.of(), transposedFrom);
+    }
+
+    /** A view of the lines from one to another, which keep their numbers. */
+    public Sheet part(int first, int last) throws IOException {
+        Sheet part = new Sheet(name, hidden, store);
+        part.cuts = List.of(first, last);
+        part.from1904 = from1904;
+        part.transposedFrom = transposedFrom;
+        part.isUncalculated = isUncalculated;
+        part.failure = failure;
+        part.formulas.putAll(formulas);
+        part.signedLines.putAll(signedLines);
+        part.mergedAcross.or(mergedAcross);
+        part.lines.set(first, last + 1);
+        part.lines.and(lines);
+        part.hiddenLines.or(hiddenLines);
+        part.hiddenLines.and(part.lines);
+        merges.stream()
+                .filter(merge -> merge.top() >= first && merge.top() <= last)
+                .forEach(part.merges::add);
+        part.blocks.addAll(blocks);
+        new SheetCursor(part, new int[0], first, false).addColumnsTo(part.columns);
+        return part;
+    }
+
+    /** The last line with cells, or 0. */
+    public int lastLine() {
+        return Math.max(0, lines.length() - 1);
     }
 
     /** See {@link Syntax#transposedFrom}. */

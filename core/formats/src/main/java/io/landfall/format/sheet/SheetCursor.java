@@ -7,6 +7,7 @@ import io.landfall.format.source.UnreadableFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -42,7 +43,7 @@ final class SheetCursor {
         this.sheet = sheet;
         this.fieldOfColumn = fieldOfColumn;
         this.fields = IntStream.of(fieldOfColumn).max().orElse(-1) + 1;
-        this.first = first;
+        this.first = sheet.cuts.isEmpty() ? first : Math.max(first, sheet.cuts.get(0));
         this.blocks = sheet.blocks.iterator();
         this.nextMerge = mergesDown ? 0 : sheet.merges.size();
     }
@@ -66,6 +67,9 @@ final class SheetCursor {
             start = end;
             end = StoredCell.end(block, start);
         } while (line() < first);
+        if (!sheet.cuts.isEmpty() && line() > sheet.cuts.get(1)) {
+            return false;
+        }
         if (!repeated.isEmpty()) {
             repeated.values().removeIf(each -> each.bottom() < line());
         }
@@ -73,6 +77,15 @@ final class SheetCursor {
             beginMerges();
         }
         return true;
+    }
+
+    /** Sets the columns in which the remaining rows have cells. */
+    void addColumnsTo(BitSet columns) throws IOException {
+        while (next()) {
+            for (int at = start + StoredCell.HEAD; at < end; at = StoredCell.end(block, at)) {
+                columns.set(StoredCell.column(block, at));
+            }
+        }
     }
 
     private void beginMerges() {

@@ -6,6 +6,7 @@ import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
 import io.landfall.contract.internal.columns.Growth;
 import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormSection;
 import io.landfall.contract.internal.summary.FormVersions;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
@@ -112,8 +113,10 @@ public final class FormLines {
             throws IOException {
         DatasetContract contract = terms.contract();
         Optional<FixedForm> form = TotalRules.of(contract).form();
+        List<FormSection> sections = contract.get(ContractKeys.FORM_SECTIONS).all();
         if (form.isEmpty()
                 || !form.get().by().stream()
+                        .limit(sections.isEmpty() ? Long.MAX_VALUE : 1)
                         .map(contract::indexOf)
                         .map(contract.columns()::get)
                         .allMatch(contract.reading()::hasField)) {

@@ -158,7 +158,7 @@ public final class ColumnNames {
     }
 
     /** Removes the group's name from a stacked header, if the rest is unique and only the rest matches a column. */
-    Frame withoutGroups(Frame frame) {
+    public Frame withoutGroups(Frame frame) {
         if (frame.header().size() < 2) {
             return frame;
         }

@@ -1,6 +1,7 @@
 package io.landfall.reading.layout;
 
 import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
@@ -51,6 +52,9 @@ public final class BookFinder {
 
     /** A layout for each sheet that is read; there is at least one. */
     public List<Table> tables(int entry, Book book) throws IOException {
+        if (ContractKeys.FORM_SECTIONS.isSetIn(contract)) {
+            return new SectionFinder(terms, parameters).tables(entry, book);
+        }
         SheetChoice choice = new SheetChoice(contract, decisions);
         List<Sheet> sheets = ofOneKind(choice.of(MarkedSide.of(book, decisions.marks())));
         Map<Sheet, List<Table>> tables = new LinkedHashMap<>();
@@ -160,9 +164,14 @@ public final class BookFinder {
     }
 
     private Table table(int entry, SheetHead head) throws IOException {
+        return table(entry, head, Map.of());
+    }
+
+    /** A section of a form has the values of the form's title. */
+    Table table(int entry, SheetHead head, Map<String, String> titles) throws IOException {
         TitleParameters.add(parameters, head.parameters(), contract);
-        Table table =
-                new TableFinder(new Terms(head.local(contract), decisions, terms.declared())).ofSheet(entry, head);
+        Table table = new TableFinder(new Terms(head.local(contract), decisions, terms.declared()), titles)
+                .ofSheet(entry, head);
         SkippedLines skipped = new SkippedLines(table.lines().skipped());
         IntPredicate isRow = line -> line >= table.lines().body() && !skipped.contains(line);
         List<Long> hidden =

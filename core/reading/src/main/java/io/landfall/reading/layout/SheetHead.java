@@ -9,6 +9,7 @@ import io.landfall.format.record.Row;
 import io.landfall.format.sheet.BookBuilder;
 import io.landfall.format.sheet.Sheet;
 import io.landfall.reading.decision.Decisions;
+import io.landfall.reading.form.FormPart;
 import io.landfall.reading.header.Delimiters;
 import io.landfall.reading.header.GuessedHeader;
 import io.landfall.reading.header.MarkedText;
@@ -68,6 +69,29 @@ public record SheetHead(Sheet sheet, List<Integer> columns, List<Integer> margin
                 columns,
                 List.of(),
                 Frame.of(Delimiters.head(sheet.grid(fieldOfColumn(columns, List.of()), 1, false)), 0, 0));
+    }
+
+    /** The table of a part of a form. Cells under no header are fields too, except beside single values. */
+    public static SheetHead of(FormPart part) throws IOException {
+        Sheet view = part.view();
+        SheetHead all =
+                of(view, part.hasSingleValues() ? part.fields().stream().mapToInt(Integer::intValue) : view.columns());
+        List<Row> rows = all.frame.rows();
+        int body = Frame.before(rows, part.body().get(0).line());
+        if (part.hasSingleValues()) {
+            return all.with(Frame.of(rows, body, body));
+        }
+        int top = Frame.before(rows, part.header().get(0).line());
+        int bottom =
+                Frame.before(rows, part.header().get(part.header().size() - 1).line() + 1);
+        SheetHead head =
+                all.with(Frame.of(rows, top, bottom).withUnits(body - bottom)).withoutMargin(Set.of());
+        Frame frame = head.frame;
+        // The numbers of the columns are no units, wherever they begin.
+        List<Row> numbering = frame.units().stream()
+                .map(row -> new Row(row.line(), List.of()))
+                .toList();
+        return head.with(new Frame(frame.titles(), frame.header(), numbering, frame.names(), frame.below()));
     }
 
     /** Finds the first table of a sheet without a contract. */

@@ -54,6 +54,7 @@ public final class TableFinder {
     private final DatasetContract contract;
     private final Decisions decisions;
     private final ColumnNames names;
+    private final Map<String, String> titleOfForm;
 
     /** A frame with its rows of units, the column of each field, and the fields that the contract does not name. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -71,6 +72,12 @@ public final class TableFinder {
     }
 
     public TableFinder(Terms terms) {
+        this(terms, Map.of());
+    }
+
+    /** For a section of a form, which takes these values in place of those above its header. */
+    TableFinder(Terms terms, Map<String, String> titleOfForm) {
+        this.titleOfForm = titleOfForm;
         this.terms = terms;
         this.contract = terms.contract();
         this.decisions = terms.decisions();
@@ -205,9 +212,8 @@ public final class TableFinder {
         Grid rows = withoutSkipped(records, lines);
         UnreadValues.check(rows, frame, columns.ofField(), terms);
         // A form needs its sender and period to know its lines. Other tables ask about their titles last.
-        Optional<Map<String, String>> titles = TotalRules.of(contract).form().isPresent()
-                ? Optional.of(TitleColumns.values(PeriodAbove.titles(frame), terms))
-                : Optional.empty();
+        Optional<Map<String, String>> titles =
+                TotalRules.of(contract).form().isPresent() ? Optional.of(titles(frame)) : Optional.empty();
         FormLines.check(records, rows, columns.ofField(), titles.orElse(Map.of()), terms);
         PeriodAbove.note(frame, decisions);
         List<Integer> filled = WrittenOnce.settle(frame, lines, field -> columns.ofField()[field] >= 0, decisions);
@@ -239,8 +245,11 @@ public final class TableFinder {
                 columns.units().addedTo(spellings.decide(prefersPoint)),
                 reading.total(),
                 sampled);
-        return CrossTable.pinned(contract, frame, table)
-                .withTitles(titles.isPresent() ? titles.get() : TitleColumns.values(PeriodAbove.titles(frame), terms));
+        return CrossTable.pinned(contract, frame, table).withTitles(titles.isPresent() ? titles.get() : titles(frame));
+    }
+
+    private Map<String, String> titles(Frame frame) throws IOException {
+        return titleOfForm.isEmpty() ? TitleColumns.values(PeriodAbove.titles(frame), terms) : titleOfForm;
     }
 
     private static Grid withoutLast(Grid body, Row[] last) {

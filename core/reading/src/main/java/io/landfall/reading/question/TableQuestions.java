@@ -4,6 +4,7 @@ import io.landfall.contract.internal.columns.ColumnChoices;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.reading.Question;
 import io.landfall.contract.reading.Question.Kind;
+import io.landfall.contract.total.UnitTotals;
 import io.landfall.reading.decision.Decisions;
 import java.util.List;
 
@@ -96,6 +97,33 @@ public final class TableQuestions {
     private static Question sheet(String subject, String sheet, Message text, Advice advice) {
         return Entry.of(Kind.SHEET, subject, Decisions.scope(List.of(sheet)), text)
                 .leaveOutOrKeep(Message.of("sheet.leave-out"), Message.of("sheet.keep"), advice);
+    }
+
+    /** About a table with figures that is no section of the form. An answer holds for tables with these names. */
+    public static Question otherSection(String sheet, long line, List<String> names) {
+        Message text = Message.of("section.unknown")
+                .with("sheet", Decisions.shown(sheet))
+                .with("line", line)
+                .with("names", Decisions.listed(names, MAX_NAMED));
+        return Entry.of(Kind.SHEET, "section", Decisions.scope(names), text)
+                .choice(Decisions.LEAVE_OUT, Message.of("section.leave-out"))
+                .orRefuse();
+    }
+
+    /** About a sheet that is too long to have sections of a form. */
+    public static Question longSheet(String sheet) {
+        Message text = Message.of("section.long-sheet")
+                .with("sheet", Decisions.shown(sheet))
+                .with("max", UnitTotals.MAX_UNITS);
+        return Entry.of(Kind.SHEET, "long", Decisions.scope(List.of(sheet)), text)
+                .choice(Decisions.LEAVE_OUT, Message.of("sheet.leave-out"))
+                .orRefuse();
+    }
+
+    public static Question missingSections(List<String> names) {
+        Message text = Message.of("section.missing").with("sections", Decisions.listed(names));
+        return Entry.of(Kind.SECOND_TABLE, "sections", Decisions.scope(names), text)
+                .asItIs(true);
     }
 
     /** About a second table that begins in the column with these letters. */

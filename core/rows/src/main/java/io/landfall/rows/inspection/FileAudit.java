@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -221,18 +222,23 @@ public final class FileAudit {
                 || contract.prefersDeclared()
                 || hasMark(decisions, Mark.Kind.ONLY_SHEET, Mark.Kind.LEAVE_SHEET);
         for (Sheet sheet : Formats.book(layout.format(), container, entry).sheets()) {
-            boolean isRead = layout.tables().stream()
-                    .anyMatch(table ->
-                            table.entry() == entry && table.syntax().sheet().equals(sheet.name()));
-            if (!isRead && sheet.isIntact() && !sheet.isEmpty() && !sheet.isHidden()) {
+            List<List<Integer>> read = layout.tables().stream()
+                    .filter(table ->
+                            table.entry() == entry && table.syntax().sheet().equals(sheet.name()))
+                    .map(table -> table.syntax().cuts())
+                    .toList();
+            LongPredicate isUnread = line ->
+                    read.stream().noneMatch(cuts -> cuts.isEmpty() || (line >= cuts.get(0) && line <= cuts.get(1)));
+            if (sheet.lines(1).anyMatch(isUnread::test) && sheet.isIntact() && !sheet.isHidden()) {
+                Grid cells = sheet.grid(
+                        IntStream.rangeClosed(0, sheet.columns().max().orElse(0))
+                                .toArray(),
+                        1,
+                        true);
                 audit.addUnread(
                         entry,
                         sheet.name(),
-                        sheet.grid(
-                                IntStream.rangeClosed(0, sheet.columns().max().orElse(0))
-                                        .toArray(),
-                                1,
-                                true),
+                        taker -> cells.read(row -> !isUnread.test(row.line()) || taker.take(row)),
                         isDeclared
                                 ? Statement.Kind.MARKED
                                 : hasAnswer(layout, "sheet") ? Statement.Kind.ANSWERED : Statement.Kind.UNPROVEN);

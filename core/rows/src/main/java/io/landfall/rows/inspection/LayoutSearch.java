@@ -1,5 +1,6 @@
 package io.landfall.rows.inspection;
 
+import io.landfall.contract.dataset.ContractKeys;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.dataset.FileFormat;
 import io.landfall.contract.internal.recording.Recording;
@@ -118,6 +119,9 @@ final class LayoutSearch {
         }
         if (recognised.hasSheets()) {
             addBook(entry, recognised);
+        } else if (ContractKeys.FORM_SECTIONS.isSetIn(contract)) {
+            explainsBetter = true;
+            throw new UnreadableFileException("no-table", Message.of("section.no-workbook"));
         } else {
             noteOtherFormat(addTable(entry, recognised, finder));
         }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One table of a fixed form that has several ({@code landfall.formSections}). The columns that name a line are in all sections. A
@@ -12,11 +13,25 @@ import java.util.Map;
  * @param name such as "Section 2. Movement of staff"
  * @param headers by the names of its columns, in their order: the header of each in this section
  * @param lines in their order, as the form spells them; another section may have them too
+ * @param unit what its caption says of its figures, such as "thousand roubles"
  */
-public record FormSection(String name, Map<String, String> headers, List<String> lines) {
+public record FormSection(String name, Map<String, String> headers, List<String> lines, Optional<String> unit) {
     public FormSection {
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
         lines = List.copyOf(lines);
+    }
+
+    public FormSection(String name, Map<String, String> headers, List<String> lines) {
+        this(name, headers, lines, Optional.empty());
+    }
+
+    public FormSection withLines(List<String> others) {
+        return new FormSection(name, headers, others, unit);
+    }
+
+    /** Whether its lines are single values outside the tables, which have no header. */
+    public boolean hasSingleValues() {
+        return headers.values().stream().allMatch(String::isEmpty);
     }
 
     public boolean hasColumn(String column) {

@@ -10,6 +10,8 @@ import java.util.Optional;
  */
 public record FormSections(List<FormSection> all) {
     public static final String PROPERTY = "landfall.formSections";
+    public static final int MAX = 30;
+
     public static final FormSections NONE = new FormSections(List.of());
 
     public FormSections {

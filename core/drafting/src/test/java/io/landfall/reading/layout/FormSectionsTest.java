@@ -1,0 +1,206 @@
+package io.landfall.reading.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.summary.FormSection;
+import io.landfall.contract.reading.Check;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class FormSectionsTest {
+    private static final String STAFF = "Раздел 1. Штат";
+    private static final String FUEL = "Раздел 2. Топливо";
+    private static final List<String> ROWS = List.of(
+            "Всего|01||30|12|||Волга|2025-05-31|" + STAFF,
+            "водители|02||21|4|||Волга|2025-05-31|" + STAFF,
+            "механики|03||9|8|||Волга|2025-05-31|" + STAFF,
+            "Бензин|01|т|||417|35|Волга|2025-05-31|" + FUEL,
+            "Дрова|02|куб. м|||58|19|Волга|2025-05-31|" + FUEL);
+
+    private static WrittenBook title(WrittenBook book, String month) {
+        return book.row("Сведения о гараже")
+                .row("за " + month + " 2025 г.")
+                .row("Филиал:", "Волга")
+                .row();
+    }
+
+    private static WrittenBook start() {
+        return title(new WrittenBook().sheet("Форма"), "май");
+    }
+
+    private static WrittenBook staff(WrittenBook book, String caption) {
+        return book.row(caption)
+                .row("Категория", "№ строки", "Всего", "Новых")
+                .row("А", "Б", 1, 2)
+                .row("Всего", "01", 30, 12)
+                .row("водители", "02", 21, 4)
+                .row("механики", "03", 9, 8)
+                .row();
+    }
+
+    private static WrittenBook fuel(WrittenBook book, String caption) {
+        return book.row(caption)
+                .row("Вид", "Код строки", "Ед. изм.", "Всего", "Потери")
+                .row("А", "Б", "В", 3, 4)
+                .row("Бензин", "01", "т", 417, 35)
+                .row("Дрова", "02", "куб. м", 58, 19)
+                .row();
+    }
+
+    private static WrittenBook signed(WrittenBook book) {
+        return book.row("Директор", "", "Орлов").row("Телефон", "", 551234);
+    }
+
+    private static WrittenBook stacked() {
+        return fuel(staff(start(), STAFF), FUEL);
+    }
+
+    private static DatasetContract draft(WrittenBook book) throws IOException {
+        return Reading.draft(Reading.file("Гараж Волга май 2025.xlsx", book.xlsx()))
+                .contract();
+    }
+
+    private static List<FormSection> sections(DatasetContract contract) {
+        return contract.get(ContractKeys.FORM_SECTIONS).all();
+    }
+
+    private static List<String> failures(Reading reading) {
+        return reading.trial().checks().checks().stream()
+                .filter(check -> check.state() == Check.State.FAILS)
+                .map(check -> check.detail().english())
+                .toList();
+    }
+
+    private static List<String> greenRows(DatasetContract contract, WrittenBook book) throws IOException {
+        Reading reading = Reading.of(contract, book);
+        assertThat(failures(reading)).isEmpty();
+        return reading.rows();
+    }
+
+    @Test
+    void eachSectionHasItsOwnColumns() throws IOException {
+        DatasetContract contract = draft(stacked());
+
+        assertThat(greenRows(contract, stacked())).isEqualTo(ROWS);
+        assertThat(contract.title()).isEqualTo("Гараж");
+        assertThat(contract.columns().subList(3, 7))
+                .map(Column::title)
+                .containsExactly("Раздел 1. Всего", "Новых", "Раздел 2. Всего", "Потери");
+        assertThat(sections(contract).get(1).headers().values())
+                .containsExactly("Вид", "Код строки", "Ед. изм.", "Всего", "Потери");
+    }
+
+    @Test
+    void readsSectionsInAnyOrderBehindATitleSheet() throws IOException {
+        WrittenBook book = staff(fuel(start().sheet("Б"), FUEL).sheet("А"), STAFF);
+
+        assertThat(greenRows(draft(stacked()), book)).containsExactlyInAnyOrderElementsOf(ROWS);
+        assertThat(greenRows(draft(book), book)).hasSize(5).allMatch(row -> row.contains("Волга|2025-05-31"));
+    }
+
+    @Test
+    void findsSectionsWithoutCaptions() throws IOException {
+        WrittenBook book = fuel(staff(start(), ""), "");
+        DatasetContract contract = draft(book);
+
+        assertThat(sections(contract)).map(FormSection::name).containsExactly("Раздел 1", "Раздел 2");
+        assertThat(greenRows(contract, book)).hasSize(5);
+    }
+
+    @Test
+    void captionsDistinguishEqualTables() throws IOException {
+        String other = "Раздел 2. Совместители";
+        DatasetContract contract = draft(staff(staff(start(), STAFF), other));
+
+        assertThat(greenRows(contract, staff(staff(start(), other), STAFF)))
+                .startsWith("Всего|01|||30|12|Волга|2025-05-31|" + other)
+                .endsWith("механики|03|9|8|||Волга|2025-05-31|" + STAFF);
+    }
+
+    private static WrittenBook secondPage(WrittenBook book) {
+        return book.row("Продолжение")
+                .row("Категория", "№ строки", "Всего", "Новых")
+                .row("А", "Б", 1, 2)
+                .row("стажёры", "04", 5, 3)
+                .row();
+    }
+
+    @Test
+    void aFurtherPageIsNoSection() throws IOException {
+        WrittenBook book = fuel(secondPage(staff(start(), STAFF)), FUEL);
+        DatasetContract contract = draft(book);
+
+        assertThat(sections(contract)).map(section -> section.lines().size()).containsExactly(4, 2);
+        assertThat(greenRows(contract, book)).contains("стажёры|04||5|3|||Волга|2025-05-31|" + STAFF);
+        assertThat(sections(draft(secondPage(staff(start(), STAFF))))).isEmpty();
+    }
+
+    @Test
+    void sheetsOfOtherMonthsAreFurtherForms() throws IOException {
+        WrittenBook book = fuel(staff(title(stacked().sheet("Июнь"), "июнь"), STAFF), FUEL);
+
+        assertThat(sections(draft(book))).hasSize(2);
+        assertThat(greenRows(draft(stacked()), book))
+                .hasSize(10)
+                .startsWith(ROWS.get(0))
+                .endsWith(ROWS.get(4).replace("05-31", "06-30"));
+        assertThat(sections(draft(staff(title(staff(start(), STAFF).sheet("Июнь"), "июнь"), STAFF))))
+                .isEmpty();
+    }
+
+    @Test
+    void singleValuesAreALastSection() throws IOException {
+        WrittenBook between =
+                staff(start(), STAFF).row("Справочно: число площадок", 3).row();
+        WrittenBook book =
+                signed(fuel(between, FUEL).row("Число машин", "", "", 44, "шт.").row());
+        DatasetContract contract = draft(book);
+
+        assertThat(sections(contract).get(2).lines()).containsExactly("Справочно: число площадок", "Число машин");
+        assertThat(greenRows(contract, book))
+                .hasSize(7)
+                .contains(
+                        "Справочно: число площадок|||||||3|Волга|2025-05-31|Справочно",
+                        "Число машин|||||||44|Волга|2025-05-31|Справочно");
+    }
+
+    @Test
+    void asksAboutWhatIsMissingOrUnknown() throws IOException {
+        DatasetContract contract = draft(stacked());
+        WrittenBook further = stacked()
+                .row("Раздел 3. Ремонт")
+                .row("Работа", "Код строки", "Часы")
+                .row("Покраска", "31", 72);
+
+        assertThat(question(contract, staff(start(), STAFF))).contains("lacks these sections: '" + FUEL);
+        assertThat(question(contract, further)).contains("in no section of the form: 'Работа'");
+        assertThat(Reading.answered(contract, further.xlsx(), 0).rows()).isEqualTo(ROWS);
+        assertThat(question(contract, stacked().row("Число машин", "", "", 44))).contains("'Число машин'");
+        assertThat(question(contract, stacked().row("Уголь", "03", "т", 6, 1))).contains("Уголь");
+    }
+
+    private static String question(DatasetContract contract, WrittenBook book) throws IOException {
+        return Reading.question(contract, book.xlsx()).text().english();
+    }
+
+    @Test
+    void refusesWhatCanBeNoSuchForm() throws IOException {
+        DatasetContract contract = draft(stacked());
+        WrittenBook many = start();
+        IntStream.rangeClosed(1, 31).forEach(number -> staff(many, "Раздел " + number));
+        WrittenBook tall = stacked();
+        IntStream.range(100, 300).forEach(code -> tall.row("Топливо " + code, code, "т", 7, 2));
+
+        assertThatThrownBy(() -> draft(many)).hasMessageContaining("at most 30 sections");
+        assertThatThrownBy(() -> draft(tall)).hasMessageContaining("at most 200 lines");
+        assertThatThrownBy(() -> Reading.of(contract, tall)).hasMessageContaining("at most 200 lines");
+        assertThatThrownBy(() -> Reading.of(contract, "Вид;Всего\nБензин;3\n"))
+                .hasMessageContaining("only from a workbook");
+    }
+}

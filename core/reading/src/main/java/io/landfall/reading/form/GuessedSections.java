@@ -1,0 +1,115 @@
+package io.landfall.reading.form;
+
+import io.landfall.format.record.Row;
+import io.landfall.format.sheet.Sheet;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.format.value.Vocabulary.Meaning;
+import io.landfall.reading.row.Frame;
+import io.landfall.reading.title.Title;
+import io.landfall.reading.title.TitleRoles;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Says which parts of a workbook are the sections of one form, without a contract. */
+public final class GuessedSections {
+
+    private GuessedSections() {}
+
+    /**
+     * One section.
+     *
+     * @param forms its pages in each filled form; sheets may be the forms of several months or senders
+     */
+    public record Section(List<List<FormPart>> forms) {
+
+        public FormPart first() {
+            return forms.get(0).get(0);
+        }
+
+        /** Adds a part if it is a further page, or the same section of another filled form. */
+        private boolean takes(FormPart part) {
+            List<FormPart> last = forms.get(forms.size() - 1);
+            boolean isAlike = part.hasSingleValues()
+                    ? first().hasSingleValues()
+                    : part.keys().equals(first().keys()) && isNumberedAlike(part, first());
+            if (!isAlike) {
+                return false;
+            }
+            if (last.stream().allMatch(page -> Collections.disjoint(page.lines(), part.lines()))) {
+                last.add(part);
+            } else {
+                forms.add(new ArrayList<>(List.of(part)));
+            }
+            return true;
+        }
+
+        private boolean repeatsOnOneSheet() {
+            return forms.stream().map(pages -> pages.get(0).sheet()).distinct().count() < forms.size();
+        }
+    }
+
+    /** In their order, with the single values last; none unless the workbook is evidently a form with several. */
+    public static List<Section> of(FormBook book) {
+        Set<Sheet> evident = book.parts().stream()
+                .filter(part -> part.isEvident() && !part.hasSingleValues())
+                .map(FormPart::sheet)
+                .collect(Collectors.toSet());
+        List<Section> sections = new ArrayList<>();
+        for (FormPart part : book.parts()) {
+            if (evident.contains(part.sheet())
+                    && !part.lines().isEmpty()
+                    && part.fields().size() > part.naming().size()
+                    && sections.stream().noneMatch(section -> section.takes(part))) {
+                sections.add(new Section(new ArrayList<>(List.of(new ArrayList<>(List.of(part))))));
+            }
+        }
+        sections.sort(Comparator.comparing(section -> section.first().hasSingleValues()));
+        // A summary beside the sheets of months or senders is no section of them.
+        boolean isForm = sections.size() > 1
+                && book.tooLong().isEmpty()
+                && sections.stream().noneMatch(Section::repeatsOnOneSheet)
+                && sections.stream()
+                                .map(section -> section.forms().size())
+                                .distinct()
+                                .count()
+                        == 1
+                && sections.stream().map(Section::first).anyMatch(part -> isOfForm(part, title(book, part)));
+        return isForm ? sections : List.of();
+    }
+
+    /** The rows that name the period and the sender of a part. */
+    public static List<Row> title(FormBook book, FormPart part) {
+        return book.title(
+                part,
+                title -> TitleRoles.period(title).stream().count()
+                        + (TitleRoles.senders(title).isEmpty() ? 0 : 1));
+    }
+
+    private static boolean isOfForm(FormPart part, List<Row> title) {
+        if (part.hasSingleValues()) {
+            return false;
+        }
+        boolean hasCodes = part.names().stream().anyMatch(PartRows::namesLineCodes);
+        boolean hasSender = !TitleRoles.senders(new Title(title)).isEmpty();
+        boolean hasCaption = Vocabulary.starts(Meaning.SECTION, part.name());
+        return FormHead.of(new Frame(title, part.header(), part.numbering(), part.names(), part.body()))
+                        .isPresent()
+                || (hasSender && (hasCodes || hasCaption))
+                || (hasCodes && (hasCaption || !part.numbering().isEmpty()));
+    }
+
+    /** Equal headers are different sections only under captions such as "Section 1" and "Section 2". */
+    private static boolean isNumberedAlike(FormPart part, FormPart other) {
+        return !PartRows.isCaption(part.name())
+                || !PartRows.isCaption(other.name())
+                || number(part.name()).equals(number(other.name()));
+    }
+
+    private static String number(String caption) {
+        return caption.replaceFirst("(?s)^\\D*?(\\d+(\\.\\d+)*|\\b[IVX]+\\b).*", "$1");
+    }
+}

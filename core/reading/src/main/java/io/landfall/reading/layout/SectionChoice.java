@@ -1,0 +1,89 @@
+package io.landfall.reading.layout;
+
+import io.landfall.contract.dataset.Column;
+import io.landfall.contract.dataset.ContractKeys;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.KeyValues;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormSection;
+import io.landfall.contract.internal.summary.FormSections;
+import io.landfall.format.value.Vocabulary;
+import io.landfall.reading.form.FormPart;
+import io.landfall.reading.header.ColumnNames;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Says which section of a contract a part of a workbook is, by its headers, its lines and its caption. */
+final class SectionChoice {
+
+    /** Of the three signs, each from 0 to 1. Naming columns alone give less. */
+    private static final double MIN_LIKENESS = 0.9;
+
+    private final DatasetContract contract;
+    private final List<FormSection> sections;
+    private final List<FormSection> taken = new ArrayList<>();
+
+    SectionChoice(DatasetContract contract) {
+        this.contract = contract;
+        this.sections = contract.get(ContractKeys.FORM_SECTIONS).all();
+    }
+
+    /** Of equally likely sections, the one that was chosen least often. */
+    Optional<FormSection> of(FormPart part) {
+        Optional<FormSection> best = sections.stream()
+                .filter(section -> section.hasSingleValues() == part.hasSingleValues())
+                .filter(section -> !part.hasSingleValues()
+                        || section.headers().size() >= part.fields().size())
+                .map(section -> Map.entry(section, likeness(part, section)))
+                .filter(each -> part.hasSingleValues() || each.getValue() >= MIN_LIKENESS)
+                .max(Map.Entry.<FormSection, Double>comparingByValue()
+                        .thenComparingInt(each -> -Collections.frequency(taken, each.getKey())))
+                .map(Map.Entry::getKey);
+        best.ifPresent(taken::add);
+        return best;
+    }
+
+    private double likeness(FormPart part, FormSection section) {
+        List<String> names = part.fields().stream().map(part.names()::get).toList();
+        int known = new ColumnNames(local(section, List.of())).count(names);
+        return (double) known / Math.max(names.size(), section.headers().size())
+                + share(keys(part.lines()), keys(section.lines()))
+                + share(words(part.caption().isEmpty() ? part.sheet().name() : part.caption()), words(section.name()));
+    }
+
+    private static Set<String> keys(List<String> lines) {
+        return lines.stream().map(FixedForm::key).collect(Collectors.toSet());
+    }
+
+    private static Set<String> words(String text) {
+        return Set.copyOf(List.of(Vocabulary.wordsOf(text).split(" ", -1)));
+    }
+
+    private static double share(Set<String> some, Set<String> others) {
+        return (double) some.stream().filter(others::contains).count()
+                / Math.max(1, Math.max(some.size(), others.size()));
+    }
+
+    /**
+     * The contract for one table. Only the columns of its section have fields, under their own headers.
+     *
+     * @param lines those that the table should have
+     */
+    DatasetContract local(FormSection section, List<String> lines) {
+        List<Column> columns = contract.columns().stream()
+                .map(column -> section.hasColumn(column.name())
+                        ? column.writtenAs(section.headers().getOrDefault(column.name(), ""), 0, column.type())
+                        : column.withoutField())
+                .toList();
+        KeyValues keys = contract.reading()
+                .keys()
+                .with(ContractKeys.FORM_SECTIONS, new FormSections(List.of(section.withLines(lines))))
+                .with(ContractKeys.TITLE_UNIT, section.unit().or(contract.reading()::titleUnit));
+        return contract.writtenAs(contract.format(), contract.place(), columns).with(keys);
+    }
+}

@@ -1,0 +1,193 @@
+package io.landfall.reading.layout;
+
+import io.landfall.contract.dataset.ContractKeys;
+import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.series.SeriesRules;
+import io.landfall.contract.internal.summary.FixedForm;
+import io.landfall.contract.internal.summary.FormSection;
+import io.landfall.contract.internal.summary.FormSections;
+import io.landfall.contract.message.Message;
+import io.landfall.contract.reading.Table;
+import io.landfall.contract.template.TemplateLayout;
+import io.landfall.format.record.Row;
+import io.landfall.format.sheet.Book;
+import io.landfall.format.sheet.Sheet;
+import io.landfall.format.source.UnreadableFileException;
+import io.landfall.reading.decision.Decisions;
+import io.landfall.reading.decision.Terms;
+import io.landfall.reading.form.FormBook;
+import io.landfall.reading.form.FormPart;
+import io.landfall.reading.header.ColumnNames;
+import io.landfall.reading.header.TitleParameters;
+import io.landfall.reading.question.TableQuestions;
+import io.landfall.reading.row.Frame;
+import io.landfall.reading.title.Title;
+import io.landfall.reading.title.TitleColumns;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the tables of a workbook whose contract has {@code landfall.formSections}: one for each {@link FormPart} that is a section. */
+final class SectionFinder {
+
+    private final Terms terms;
+    private final DatasetContract contract;
+    private final Decisions decisions;
+    private final SectionChoice choice;
+    private final Map<String, String> parameters;
+
+    private record Found(FormPart part, FormSection section, Map<String, String> titles) {}
+
+    /** Adds what the title lines say to {@code parameters}. */
+    SectionFinder(Terms terms, Map<String, String> parameters) {
+        this.terms = terms;
+        this.contract = terms.contract();
+        this.decisions = terms.decisions();
+        this.choice = new SectionChoice(contract);
+        this.parameters = parameters;
+    }
+
+    List<Table> tables(int entry, Book book) throws IOException {
+        FormBook form = FormBook.of(book);
+        Map<FormPart, FormSection> known = new LinkedHashMap<>();
+        form.parts().forEach(part -> choice.of(part).ifPresent(section -> known.put(part, section)));
+        refuseOtherFile(form, known);
+        askAboutOthers(book, form, known);
+        // The sheets of one workbook may be the forms of several months or senders.
+        Map<List<Object>, List<Found>> filled = new LinkedHashMap<>();
+        for (Map.Entry<FormPart, FormSection> each : known.entrySet()) {
+            FormPart part = each.getKey();
+            List<Row> title = form.title(part, this::valuesIn);
+            TitleParameters.add(parameters, TitleParameters.of(title), contract);
+            Map<String, String> values = TitleColumns.values(title, terms);
+            filled.computeIfAbsent(
+                            List.of(values, isFormOfSheet() ? part.sheet().name() : ""), any -> new ArrayList<>())
+                    .add(new Found(part, each.getValue(), values));
+        }
+        List<Table> tables = new ArrayList<>();
+        for (List<Found> one : filled.values()) {
+            askAboutMissing(one);
+            for (Found found : one) {
+                tables.addAll(decisions.onSheet(
+                        form.titles().size() > 1 ? found.part().sheet().name() : "",
+                        () -> List.of(table(entry, found, dueLines(found, one)))));
+            }
+        }
+        return tables;
+    }
+
+    private boolean isFormOfSheet() {
+        return contract.series()
+                .filter(series -> series.date() == SeriesRules.DateSource.SHEET)
+                .isPresent();
+    }
+
+    private long valuesIn(Title title) {
+        return contract.reading().fromTitle().entrySet().stream()
+                .filter(each -> !title.find(
+                                each.getValue(),
+                                contract.columns()
+                                        .get(contract.indexOf(each.getKey()))
+                                        .type()
+                                        .hasDate())
+                        .isEmpty())
+                .count();
+    }
+
+    private void refuseOtherFile(FormBook form, Map<FormPart, FormSection> known) throws UnreadableFileException {
+        if (known.keySet().stream().allMatch(FormPart::hasSingleValues)) {
+            throw form.tooLong().isEmpty()
+                    ? new UnreadableFileException(
+                            "missing-columns",
+                            Message.of("section.none")
+                                    .with(
+                                            "sections",
+                                            names(contract.get(ContractKeys.FORM_SECTIONS)
+                                                    .all())))
+                    : FormBook.tooManyLines();
+        }
+    }
+
+    private void askAboutOthers(Book book, FormBook form, Map<FormPart, FormSection> known)
+            throws UnreadableFileException {
+        List<FormPart> unknown =
+                form.parts().stream().filter(part -> !known.containsKey(part)).toList();
+        if (unknown.size() > FormSections.MAX) {
+            throw FormBook.tooManySections();
+        }
+        for (FormPart part : unknown) {
+            List<String> names = part.hasSingleValues()
+                    ? part.lines()
+                    : part.fields().stream().map(part.names()::get).toList();
+            decisions.decideContent(
+                    TableQuestions.otherSection(
+                            part.sheet().name(), part.body().get(0).line(), names),
+                    Decisions.LEAVE_OUT);
+        }
+        for (Sheet sheet : form.tooLong()) {
+            decisions.decideContent(TableQuestions.longSheet(sheet.name()), Decisions.LEAVE_OUT);
+        }
+        List<String> hidden = book.sheets().stream()
+                .filter(sheet ->
+                        sheet.isHidden() && !sheet.isEmpty() && !sheet.name().equals(TemplateLayout.LISTS))
+                .map(Sheet::name)
+                .toList();
+        if (!hidden.isEmpty()) {
+            decisions.note(Message.of("sheet.hidden").with("sheets", Decisions.listed(hidden)));
+        }
+    }
+
+    private void askAboutMissing(List<Found> form) throws UnreadableFileException {
+        List<FormSection> missing =
+                new ArrayList<>(contract.get(ContractKeys.FORM_SECTIONS).all());
+        form.forEach(found -> missing.remove(found.section()));
+        if (!missing.isEmpty()) {
+            decisions.confirms(TableQuestions.missingSections(
+                    missing.stream().map(FormSection::name).toList()));
+        }
+    }
+
+    private static Message names(List<FormSection> sections) {
+        return Decisions.listed(sections.stream().map(FormSection::name).toList());
+    }
+
+    /** Of a section with several tables, a line is due in the first that has it, or else in the last. */
+    private static List<String> dueLines(Found found, List<Found> form) {
+        List<Found> pages = form.stream()
+                .filter(other -> other.section().equals(found.section()))
+                .toList();
+        Map<String, Found> places = new HashMap<>();
+        pages.forEach(page -> page.part().lines().forEach(line -> places.putIfAbsent(FixedForm.key(line), page)));
+        return found.section().lines().stream()
+                .filter(line -> places.getOrDefault(FixedForm.key(line), pages.get(pages.size() - 1))
+                        .equals(found))
+                .toList();
+    }
+
+    /** Single values have no header, so the names of the columns stand in for it: label, perhaps code, and figure. */
+    private static FormSection named(FormSection section, FormPart part) {
+        List<String> columns = new ArrayList<>(section.headers().keySet());
+        if (part.code().isEmpty()) {
+            columns.subList(1, columns.size() - 1).clear();
+        }
+        Map<String, String> headers = new LinkedHashMap<>();
+        columns.forEach(column -> headers.put(column, column));
+        return new FormSection(section.name(), headers, section.lines(), section.unit());
+    }
+
+    private Table table(int entry, Found found, List<String> lines) throws IOException {
+        FormSection section = found.part().hasSingleValues() ? named(found.section(), found.part()) : found.section();
+        SheetHead head = SheetHead.of(found.part());
+        DatasetContract local = choice.local(section, lines);
+        Frame frame = found.part().hasSingleValues()
+                ? head.frame().withNames(List.copyOf(section.headers().values()))
+                : new ColumnNames(local).withoutGroups(head.frame());
+
+        Map<String, String> titles = new HashMap<>(found.titles());
+        contract.get(ContractKeys.FROM_SECTION).keySet().forEach(column -> titles.put(column, section.name()));
+        return new BookFinder(new Terms(local, decisions, terms.declared())).table(entry, head.with(frame), titles);
+    }
+}
