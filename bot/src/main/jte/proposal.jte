@@ -92,6 +92,9 @@
       <label>${texts.get("editor.title")}<input type="text" name="title" value="${contract.title()}" required maxlength="200" autocomplete="off"></label>
       <button class="main">${texts.get("accept")}</button>
     </form>
+    <form id="discard" data-send="/datasets/${proposed.dataset()}/discard" data-then="/" data-confirm="${texts.get("proposal.discard.confirm")}">
+      <button class="danger">${texts.get("proposal.discard")}</button>
+    </form>
     <span id="unsaved" data-keep hidden>
       <button id="save" form="editor">${texts.get("proposal.apply")}</button>
       <a class="button" href="/datasets/${contract.dataset()}">${texts.get("editor.cancel")}</a>

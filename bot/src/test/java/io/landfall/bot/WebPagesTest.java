@@ -243,6 +243,18 @@ class WebPagesTest {
     }
 
     @Test
+    void putsFilesThatWereChosenTogetherIntoOneNewFolder() throws Exception {
+        for (String name : List.of("north.csv", "south.csv")) {
+            assertThat(put("/inbox/" + name + "?new=true&together=Pay", "x").statusCode())
+                    .isEqualTo(204);
+        }
+        assertThat(put("/inbox/a.csv?new=true&together=..", "x").statusCode()).isEqualTo(400);
+
+        assertThat(folder.resolve("inbox/Pay").toFile().list()).containsExactlyInAnyOrder("north.csv", "south.csv");
+        assertThat(folder.resolve("inbox").resolve(InboxNames.newMarker("Pay"))).exists();
+    }
+
+    @Test
     void putsTheFilesOfAFolderOrAZipIntoAFolder() throws Exception {
         Path inbox = folder.resolve("inbox");
         assertThat(put("/inbox/a.csv?new=true&folder=Bees/2026", "x").statusCode())

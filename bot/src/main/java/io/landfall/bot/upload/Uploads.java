@@ -100,13 +100,31 @@ public final class Uploads implements WebFeature {
     private String folders(Context context, String dataset) {
         String given = Objects.requireNonNullElse(context.queryParam("folder"), "");
         if (given.isEmpty()) {
-            return "";
+            return dataset.isEmpty() ? commonFolder(context) : "";
         }
         if (!InboxFolder.isPath(given)) {
             throw new BadRequestResponse(Pages.texts(context).get("upload.path"));
         }
         String own = datasets.folder(dataset) + "/";
         return (given + "/").startsWith(own) ? (given + "/").substring(own.length()) : given + "/";
+    }
+
+    /** Files that were chosen together for a new dataset share a folder, and so a proposal. It is never that of another dataset. */
+    private String commonFolder(Context context) {
+        String name = Objects.requireNonNullElse(context.queryParam("together"), "");
+        if (name.isEmpty()) {
+            return "";
+        }
+        if (name.contains("/") || !InboxFolder.isPath(name)) {
+            throw new BadRequestResponse(Pages.texts(context).get("upload.path"));
+        }
+        String free = name;
+        for (int number = 2;
+                datasets.contract(free).isPresent() || !datasets.inFolder(free).isEmpty();
+                number++) {
+            free = name + " (" + number + ")";
+        }
+        return free + "/";
     }
 
     private String senderFolder(Context context, String dataset) {

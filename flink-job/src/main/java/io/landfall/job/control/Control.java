@@ -16,6 +16,7 @@ import io.landfall.job.config.JobSettings;
 import io.landfall.job.control.contracts.AcceptContract;
 import io.landfall.job.control.contracts.CheckContract;
 import io.landfall.job.control.contracts.DeleteDataset;
+import io.landfall.job.control.contracts.DiscardProposal;
 import io.landfall.job.control.contracts.EditAndReadAgain;
 import io.landfall.job.control.contracts.EditContract;
 import io.landfall.job.control.contracts.ExtendContract;
@@ -135,6 +136,7 @@ public final class Control {
                                 Argument.CHANGE,
                                 new AcceptChange(contracts, hdfs, clock, settings.eraseAfter()),
                                 new AcceptContract(contracts, hdfs, settings.inbox(), clock));
+                    case DISCARD -> new DiscardProposal(hdfs, settings.inbox());
                     case CLOSE -> new ClosePeriod(contracts, hdfs, clock);
                     case LAND -> new LandCollected(contracts, hdfs);
                     case SAMPLE -> order -> sample(order, contracts, hdfs);

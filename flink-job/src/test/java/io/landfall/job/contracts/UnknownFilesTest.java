@@ -12,6 +12,8 @@ import io.landfall.contract.store.ApplyContracts;
 import io.landfall.contract.store.ProposedContract;
 import io.landfall.job.arrival.ArrivalNotice.UnknownFile;
 import io.landfall.job.config.JobContracts;
+import io.landfall.job.control.contracts.DiscardProposal;
+import io.landfall.job.control.order.Order;
 import io.landfall.job.upgrade.HistoriesInForce;
 import io.landfall.rows.hdfs.Hdfs;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +118,23 @@ class UnknownFilesTest {
             assertThat(send(hdfs, name, "rpm\n1\n")).contains("move it into sales if it belongs there");
         }
         assertThat(folder.resolve("sales").toFile().list()).containsExactly("Sales June 2026.csv");
+    }
+
+    @Test
+    void aDiscardedProposalTakesItsFilesOutOfTheInbox() throws Exception {
+        Hdfs hdfs = withSales();
+        Files.createDirectory(folder.resolve("Pay"));
+        send(hdfs, "Pay/north.csv", "day,amount\n2026-01-13,5\n");
+        send(hdfs, "Pay/south.csv", "day,amount\n2026-01-14,8\n");
+        assertThat(hdfs.exists(Layout.draft("pay"))).isTrue();
+
+        new DiscardProposal(hdfs, folder.toString())
+                .carryOut(new Order("order", "discard", Map.of("dataset", "pay"), "test"));
+
+        assertThat(hdfs.exists(Layout.draft("pay"))).isFalse();
+        assertThat(folder.resolve("Pay")).isEmptyDirectory();
+        assertThat(folder.resolve(".discarded/pay/Pay").toFile().list())
+                .containsExactlyInAnyOrder("north.csv", "south.csv");
     }
 
     @Test

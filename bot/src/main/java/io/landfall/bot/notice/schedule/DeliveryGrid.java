@@ -5,9 +5,11 @@ import io.landfall.bot.state.totals.KeptTotals;
 import io.landfall.bot.state.totals.SenderTotals;
 import io.landfall.bot.text.Texts;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.schedule.Delivery;
 import io.landfall.contract.schedule.DeliveryRules;
+import io.landfall.totals.remark.DueSenders;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -16,7 +18,10 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +36,7 @@ public final class DeliveryGrid {
 
     private final DeliveryRules rules;
     private final List<String> expected;
+    private final DueSenders due;
     private final SenderTotals totals;
     private final Set<SenderTotals.Key> excused;
     private final Instant now;
@@ -65,23 +71,20 @@ public final class DeliveryGrid {
         this.excused = excused;
         this.now = now;
         LocalDate today = now.atZone(rules.zone()).toLocalDate();
+        Map<LocalDate, Set<String>> delivered = new HashMap<>();
         totals.cells().forEach((key, sum) -> {
             if (sum.delivered()
                     && !key.period().equals(SenderTotals.UNDATED)
                     && !key.period().isAfter(today)) {
-                owed.add(key.period());
+                delivered.computeIfAbsent(key.period(), any -> new HashSet<>()).add(key.sender());
             }
         });
+        owed.addAll(delivered.keySet());
+        this.due = new DueSenders(contract, delivered);
         this.lastDelivered = owed.stream().findFirst();
         if (!expected.isEmpty()) {
             if (!owed.isEmpty()) {
-                LocalDate oldest = owed.last();
-                owed.addAll(Stream.iterate(
-                                owed.first(),
-                                period -> period.isAfter(oldest),
-                                period -> period.minus(1, rules.every()))
-                        .limit(MAX_OWED)
-                        .toList());
+                addGaps(contract);
             }
             watchedSince.ifPresent(since -> rules.since(since, now).stream()
                     .filter(delivery ->
@@ -92,6 +95,25 @@ public final class DeliveryGrid {
         while (owed.size() > MAX_OWED) {
             owed.pollLast();
         }
+    }
+
+    /** Adds the periods that no one has sent: those between deliveries, and for a form also those that are overdue since the last. */
+    private void addGaps(DatasetContract contract) {
+        Optional<FixedForm> form = TotalRules.of(contract).form();
+        // Quarterly forms are deliveries for every third month.
+        int step = rules.every() == ChronoUnit.MONTHS
+                ? Math.max(1, form.map(FixedForm::months).orElse(1))
+                : 1;
+        LocalDate oldest = owed.last();
+        LocalDate newest = owed.first();
+        while (form.isPresent()
+                && !rules.on(newest.plus(step, rules.every())).due().isAfter(now)) {
+            newest = newest.plus(step, rules.every());
+        }
+        Stream.iterate(newest, period -> period.isAfter(oldest), period -> period.minus(step, rules.every()))
+                .filter(period -> !due.in(period, rules.on(period).to()).isEmpty())
+                .limit(MAX_OWED)
+                .forEach(owed::add);
     }
 
     public static DeliveryGrid of(Transaction transaction, DatasetContract contract, SenderTotals totals, Instant now) {
@@ -157,7 +179,7 @@ public final class DeliveryGrid {
         if (totals.of(sender, period).delivered()) {
             return Status.DELIVERED;
         }
-        if (!expected.contains(sender)) {
+        if (!isDue(sender, period)) {
             return Status.NOT_EXPECTED;
         }
         if (isExcused(sender, period)) {
@@ -195,7 +217,12 @@ public final class DeliveryGrid {
 
     /** Whether a period lacks the file of an expected sender, due or not. */
     public boolean isOutstanding(String sender, LocalDate period) {
-        return expected.contains(sender) && !totals.of(sender, period).delivered() && !isExcused(sender, period);
+        return isDue(sender, period) && !totals.of(sender, period).delivered() && !isExcused(sender, period);
+    }
+
+    private boolean isDue(String sender, LocalDate period) {
+        return !period.equals(SenderTotals.UNDATED)
+                && due.isDue(sender, period, rules.on(period).to());
     }
 
     /** The senders without whose files a period is not complete, whether it is due or not. */

@@ -9,8 +9,10 @@ import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.message.Message;
 import io.landfall.contract.message.Phrases;
 import io.landfall.totals.remark.DeliveredMonths;
+import io.landfall.totals.remark.DueSenders;
 import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -146,9 +148,14 @@ public record Totals(
         DeliveredMonths delivered = new DeliveredMonths(rules, rows);
         Set<String> known = rows.stream().map(DeliveredMonths.Rows::sender).collect(Collectors.toSet());
         Map<String, Message> lacking = new HashMap<>();
-        rows.stream().map(DeliveredMonths.Rows::month).distinct().forEach(month -> {
-            Set<String> present = delivered.senders(month, month);
-            List<String> absent = rules.contract().senders().expected().stream()
+        Map<LocalDate, Set<String>> byMonth = rows.stream()
+                .map(DeliveredMonths.Rows::month)
+                .distinct()
+                .collect(Collectors.toMap(month -> month.atDay(1), month -> delivered.senders(month, month)));
+        DueSenders due = new DueSenders(rules.contract(), byMonth);
+        byMonth.forEach((first, present) -> {
+            YearMonth month = YearMonth.from(first);
+            List<String> absent = due.in(first, month.atEndOfMonth()).stream()
                     .filter(sender -> known.contains(sender) && !present.contains(sender))
                     .toList();
             if (!present.isEmpty() && !absent.isEmpty()) {

@@ -67,7 +67,7 @@
   /** What the page has no field for, such as the folder, stays as it was. */
   function sender(card) {
     const before = JSON.parse(card.dataset.sender);
-    const { name, files, column, test, text, expected } = members(card);
+    const { name, files, column, test, text, expected, from, until, mergeInto } = members(card);
     const globs = split(files, ";").map(globOf);
     const patterns = files === member(card, "files").defaultValue ? before.files : globs;
     return {
@@ -80,6 +80,9 @@
       equalTo: undefined,
       [test]: text || undefined,
       expected: expected ? undefined : false,
+      from: from || undefined,
+      until: until || undefined,
+      mergeInto: mergeInto || undefined,
     };
   }
 

@@ -324,9 +324,20 @@ function inFolderOrder(files) {
   return [...files].sort((one, other) => isData(one) - isData(other) || compare(stem(one), stem(other)));
 }
 
+/** Names several loose files by the words that all their names have, or else by the first. A zip becomes a folder of its own. */
+function commonName(files) {
+  if (files.length < 2 || files.some((file) => folderOf(file) || /\.zip$/i.test(file.name))) {
+    return "";
+  }
+  const names = files.map((file) => file.name.normalize().replace(/\.[^.]*$/, "").split(/[\s_.]+/).filter((word) => /\p{L}/u.test(word)));
+  const common = names[0].filter((word) => names.every((words) => words.includes(word)));
+  return (common.length > 0 ? common : names[0]).join(" ") || "dataset";
+}
+
 /** Sends files to an address, followed by their names. Hidden files of a folder are left out. */
 async function sendFiles(files, address, sender, texts) {
   let sent = 0;
+  const together = address === "/inbox" ? commonName(files) : "";
   for (const file of files) {
     const folder = folderOf(file);
     if (folder && /(^|\/)\./.test(`${folder}/${file.name}`)) {
@@ -335,6 +346,9 @@ async function sendFiles(files, address, sender, texts) {
     tell(`${file.name} …${files.length > 1 ? ` ${files.indexOf(file) + 1}/${files.length}` : ""}`);
     const query = new URLSearchParams(sender ? { sender } : address === "/inbox" ? { new: true } : {});
     query.set(...folder ? ["folder", folder] : ["unpack", address.startsWith("/inbox")]);
+    if (together) {
+      query.set("together", together);
+    }
     const place = `${address}/${encodeURIComponent(file.name)}`;
     const check = await request(`${place}?${query}&bytes=${file.size}`, { method: "POST" });
     query.set("same", check.status === 200 ? await chooseForSameName(await check.json()) : "ask");

@@ -77,6 +77,7 @@ public enum Verb {
             TERMINAL,
             CHAT,
             PAGE),
+    DISCARD(JOB, SENDER, Message.of("verb.discard"), List.of(DATASET), List.of(), PAGE),
     PROPOSE(JOB, SENDER, Message.of("verb.propose"), List.of(DATASET), List.of(ANSWERS, RENAME, CHANGES, NAME)),
     TRY(JOB, SENDER, Message.of("verb.try"), List.of(DATASET), List.of(CHANGES, PREVIEW), PAGE, UNRECORDED),
     EDIT(

@@ -3,6 +3,7 @@ package io.landfall.contract.dataset;
 import com.fasterxml.jackson.core.JsonPointer;
 import io.landfall.contract.sender.Sender;
 import io.landfall.contract.sender.Senders;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,9 @@ final class SendersParser {
 
     /** What Windows and the cloud drives take, and the scan of the inbox does not skip. */
     private static final Pattern FOLDER = Pattern.compile("(?![. ~])[^/\\\\:*?\"<>|\\p{Cntrl}]+(?<![. ])");
+
+    /** The schema reports other texts. */
+    private static final Pattern MONTH = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])");
 
     private final ContractDocument document;
     private final ContractProblems problems;
@@ -82,14 +86,31 @@ final class SendersParser {
                 mark(place),
                 document.at(place).path("expected").asBoolean(true),
                 document.text(place.appendProperty("id")).orElse(name).strip(),
-                document.at(place)
-                        .path("formerNames")
-                        .valueStream()
-                        .map(former -> former.asText().strip())
-                        .toList());
+                texts(place, "formerNames"),
+                texts(place, "spellings"),
+                month(place.appendProperty("from")).map(month -> month.atDay(1)),
+                month(place.appendProperty("until")).map(YearMonth::atEndOfMonth));
+        sender.mark()
+                .ifPresent(mark ->
+                        sender.spellings().forEach(text -> checkUnique(place, "value in " + mark.column(), text)));
+        if (sender.from().flatMap(from -> sender.until().filter(from::isAfter)).isPresent()) {
+            problems.value(place.appendProperty("until"), "must not be before from");
+        }
         checkFormer(place, "name", name, sender.allNames());
         checkFormer(place, "folder", folder, sender.folders());
         return sender;
+    }
+
+    private List<String> texts(JsonPointer place, String key) {
+        return document.at(place)
+                .path(key)
+                .valueStream()
+                .map(text -> text.asText().strip())
+                .toList();
+    }
+
+    private Optional<YearMonth> month(JsonPointer place) {
+        return document.text(place).filter(MONTH.asMatchPredicate()).map(YearMonth::parse);
     }
 
     private void checkFormer(JsonPointer place, String kind, String present, List<String> all) {

@@ -12,8 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Replaces the list of senders. One who stays keeps their id, their folders and their comments, also under a new name. */
+/**
+ * Replaces the list of senders. One who stays keeps their id, their folders and their comments, also under a new name.
+ * One with {@value #MERGE_INTO} is removed, and the sender of that name takes their names, spellings and patterns.
+ */
 final class SenderEdits {
+    private static final String MERGE_INTO = "mergeInto";
+    private static final String SPELLINGS = "spellings";
     private static final String FORMER = "formerNames";
 
     private SenderEdits() {}
@@ -47,7 +52,42 @@ final class SenderEdits {
             }
             senders.add(sender);
         }
+        for (int at = senders.size() - 1; at >= 0; at--) {
+            if (senders.get(at).has(MERGE_INTO)) {
+                JsonNode merged = senders.remove(at);
+                merge(merged, target(merged, senders));
+            }
+        }
         editor.setProperty(editor.root(), DatasetEdits.SENDERS, senders);
+    }
+
+    private static ObjectNode target(JsonNode merged, ArrayNode others) {
+        String name = merged.path(MERGE_INTO).asText();
+        return others.valueStream()
+                .filter(other -> names(other).contains(name) && !other.has(MERGE_INTO))
+                .map(ObjectNode.class::cast)
+                .findFirst()
+                .orElseThrow(() ->
+                        new InvalidEditException(Message.of("edit.sender-merge").with("name", name(merged))));
+    }
+
+    /** Former names keep the files, answers and link of the merged sender. Its values must fit the other's column. */
+    private static void merge(JsonNode merged, ObjectNode into) {
+        names(merged).forEach(into.withArrayProperty(FORMER)::add);
+        List<String> files = Stream.of(into, merged)
+                .map(sender -> sender.path("files"))
+                .flatMap(globs -> globs.isTextual() ? Stream.of(globs) : globs.valueStream())
+                .map(JsonNode::asText)
+                .toList();
+        ContractEditor.set(into, "files", files);
+        if (!into.has("column")) {
+            Stream.of("column", "startsWith", "equalTo", SPELLINGS)
+                    .filter(merged::has)
+                    .forEach(key -> into.set(key, merged.get(key)));
+        } else if (merged.has("equalTo") && merged.path("column").equals(into.path("column"))) {
+            ArrayNode spellings = into.withArrayProperty(SPELLINGS).add(merged.get("equalTo"));
+            merged.path(SPELLINGS).forEach(spellings::add);
+        }
     }
 
     /** The position in the list proves nothing: a new sender there would get the link and the files of the old one. */

@@ -2,6 +2,7 @@ package io.landfall.contract.sender;
 
 import io.landfall.contract.text.Glob;
 import io.landfall.contract.text.NameSpellings;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,7 +19,10 @@ import java.util.stream.Stream;
  * @param mark how their rows are recognised
  * @param expected whether they owe a file for each period
  * @param id their first name, which a rename keeps
- * @param formerNames the names that they had between the first and this one
+ * @param formerNames the names that they had between the first and this one, and those of senders who were merged into them
+ * @param spellings further values in the column of their mark
+ * @param from the first day for which they owe files
+ * @param until the last day for which they owe files
  */
 public record Sender(
         String name,
@@ -27,10 +31,26 @@ public record Sender(
         Optional<Mark> mark,
         boolean expected,
         String id,
-        List<String> formerNames) {
+        List<String> formerNames,
+        List<String> spellings,
+        Optional<LocalDate> from,
+        Optional<LocalDate> until) {
     public Sender {
         files = List.copyOf(files);
         formerNames = List.copyOf(formerNames);
+        spellings = List.copyOf(spellings);
+    }
+
+    /** One with a single spelling, and without a first or last period. */
+    public Sender(
+            String name,
+            String folder,
+            List<String> files,
+            Optional<Mark> mark,
+            boolean expected,
+            String id,
+            List<String> formerNames) {
+        this(name, folder, files, mark, expected, id, formerNames, List.of(), Optional.empty(), Optional.empty());
     }
 
     /** One who was never renamed. */
@@ -59,6 +79,13 @@ public record Sender(
     /** The folder of a sender who declares none. */
     public static String folderOf(String name) {
         return name.replaceAll("[/\\\\:*?\"<>|]|^[.~]|\\.$", "_");
+    }
+
+    /** Their mark, and one for each further spelling. */
+    Stream<Mark> marks() {
+        return mark.stream()
+                .flatMap(own -> Stream.concat(
+                        Stream.of(own), spellings.stream().map(text -> new Mark(own.column(), text, false))));
     }
 
     boolean isCalled(String other) {

@@ -144,21 +144,19 @@ public record Senders(@Harmless List<Sender> all, List<String> columns) {
 
     /** Gives the sender whose mark a row with these columns has. The longest mark wins. */
     public Function<List<Optional<String>>, Optional<String>> byMarks(List<String> names) {
-        List<Sender> longestFirst = all.stream()
-                .filter(sender -> sender.mark()
-                        .filter(mark -> names.contains(mark.column()))
-                        .isPresent())
-                .sorted(Comparator.comparingInt(
-                        sender -> -sender.mark().orElseThrow().text().length()))
+        List<Map.Entry<Sender.Mark, String>> longestFirst = all.stream()
+                .flatMap(sender -> sender.marks().map(mark -> Map.entry(mark, sender.name())))
+                .filter(each -> names.contains(each.getKey().column()))
+                .sorted(Comparator.comparingInt(each -> -each.getKey().text().length()))
                 .toList();
         return row -> {
-            for (Sender sender : longestFirst) {
-                Sender.Mark mark = sender.mark().orElseThrow();
+            for (Map.Entry<Sender.Mark, String> each : longestFirst) {
+                Sender.Mark mark = each.getKey();
                 if (row.get(names.indexOf(mark.column()))
                         .map(String::strip)
                         .filter(mark::matches)
                         .isPresent()) {
-                    return Optional.of(sender.name());
+                    return Optional.of(each.getValue());
                 }
             }
             return Optional.empty();

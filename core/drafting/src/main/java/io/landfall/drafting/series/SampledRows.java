@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -243,6 +244,11 @@ final class SampledRows implements VersionRows, AuditFolder.Source {
     @Override
     public RowSet repeatedKeys(Version version, boolean firstCounts) {
         return RowSet.NONE;
+    }
+
+    @Override
+    public Set<FormFigure> figures(Version version) {
+        return Set.of();
     }
 
     @Override

@@ -4,32 +4,19 @@ import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
 import io.landfall.contract.edit.Attribute;
 import io.landfall.contract.edit.Edit;
-import java.text.Normalizer;
+import io.landfall.reading.row.LatinLetters;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Makes names of columns and datasets from headers and file names. Cyrillic letters are transliterated. */
 public final class CleanNames {
     private static final int LONGEST = 64;
 
-    private static final String CYRILLIC = "абвгдеёжзийклмнопрстуфхцчшщъыьэюяіїєґ";
-    private static final String[] LATIN = {
-        "a", "b", "v", "g", "d", "e", "yo", "zh", "z", "i", "y", "k", "l", "m", "n", "o", "p", "r", "s", "t", "u", "f",
-        "kh", "ts", "ch", "sh", "shch", "", "y", "", "e", "yu", "ya", "i", "yi", "ye", "g"
-    };
-    private static final Map<Integer, String> OTHERS = Map.of(
-            (int) '№', "number", (int) 'ß', "ss", (int) 'µ', "u", (int) 'μ', "u", (int) 'æ', "ae", (int) 'ø', "o",
-            (int) 'ł', "l");
-
     private static final Pattern WORD_INSIDE = Pattern.compile("(\\p{Ll})(\\p{Lu}\\p{Ll})");
-    private static final Pattern MARKS = Pattern.compile("\\p{Mn}+");
     private static final Pattern FOREIGN = Pattern.compile("[^a-z0-9]+");
     /** {@code Pressure (bar)}, {@code Pressure [bar]}, or {@code Pressure, bar}. */
     private static final Pattern UNIT =
@@ -105,16 +92,8 @@ public final class CleanNames {
     }
 
     private static String latin(String text, String separator) {
-        String words = WORD_INSIDE.matcher(text).replaceAll("$1 $2").toLowerCase(Locale.ROOT);
-        String letters = words.codePoints().mapToObj(CleanNames::latin).collect(Collectors.joining());
-        String plain = MARKS.matcher(Normalizer.normalize(letters, Normalizer.Form.NFD))
-                .replaceAll("");
+        String plain = LatinLetters.of(WORD_INSIDE.matcher(text).replaceAll("$1 $2"));
         return FOREIGN.matcher(plain).replaceAll(" ").strip().replace(" ", separator);
-    }
-
-    private static String latin(int letter) {
-        int index = CYRILLIC.indexOf(letter);
-        return index >= 0 ? LATIN[index] : OTHERS.getOrDefault(letter, Character.toString(letter));
     }
 
     /** A column whose name starts with a plus is new, and gets a name from its header. */

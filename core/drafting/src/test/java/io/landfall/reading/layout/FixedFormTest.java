@@ -9,6 +9,7 @@ import io.landfall.contract.internal.total.TotalRules;
 import io.landfall.contract.internal.upgrade.dataset.NewProperties;
 import io.landfall.contract.reading.Question;
 import io.landfall.drafting.draft.ContractDraft;
+import io.landfall.reading.title.SimilarSenders;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -179,6 +180,20 @@ class FixedFormTest {
         assertThat(Reading.answered(draft(TITLE + TABLE).contract(), TITLE.replace("East", written) + TABLE, answer)
                         .rows())
                 .contains("Fuel|20|EUR|412|1999|" + stored + "|2025-05-31");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Филиал в г. Пскове, true",
+        "Pskovskiy filial, true",
+        "Пскоский филиал АО «Северсвет», true",
+        "Псков, true",
+        "Тверской филиал АО «Северсвет», false",
+        "Филиал в г. Твери, false"
+    })
+    void knowsOtherSpellingsOfABranch(String name, boolean resembles) {
+        assertThat(SimilarSenders.resemble(name, "Псковский филиал АО «Северсвет»"))
+                .isEqualTo(resembles);
     }
 
     @ParameterizedTest

@@ -64,6 +64,8 @@ public final class Vocabulary {
         PERIOD,
         CORRECTED,
         OUTDATED,
+        /** In the name of an office, a word that distinguishes it from no other. */
+        ORGANISATION,
         LATEST,
         VERSION,
         CODE,

@@ -100,8 +100,17 @@ public record Comparing(RelationRules rules, StoredVersionRows rows, Decide deci
 
     /** The steps that bring a state under this contract; none if its versions relate to each other in the same way under its own. */
     public List<Step> stepsFrom(Optional<DatasetContract> own, Hdfs hdfs, DatasetState state) throws IOException {
-        boolean isAlike = own.isPresent() && relevant(contract()).equals(relevant(own.get()));
+        boolean isAlike =
+                own.isPresent() && relevant(contract()).equals(relevant(own.get())) && !mergesSenders(own.get());
         return isAlike ? List.of() : List.of(recompare(hdfs, state));
+    }
+
+    /** Whether a name means another sender than in an earlier contract. */
+    private boolean mergesSenders(DatasetContract own) {
+        return own.senders().all().stream()
+                .anyMatch(sender -> sender.allNames().stream()
+                        .flatMap(name -> contract().senders().named(name).stream())
+                        .anyMatch(now -> !now.id().equals(sender.id())));
     }
 
     /** The cause of a change that no one has asked for. */

@@ -1,6 +1,8 @@
 package io.landfall.history.comparison;
 
+import io.landfall.contract.dataset.Column;
 import io.landfall.contract.dataset.DatasetContract;
+import io.landfall.contract.dataset.OverviewColumns;
 import io.landfall.contract.internal.history.Decision;
 import io.landfall.contract.internal.history.Effect;
 import io.landfall.contract.internal.history.RowSet;
@@ -8,6 +10,7 @@ import io.landfall.contract.internal.history.Span;
 import io.landfall.contract.internal.history.Version;
 import io.landfall.contract.internal.recording.Recording;
 import io.landfall.contract.internal.recording.TimeBase;
+import io.landfall.contract.internal.summary.FixedForm;
 import io.landfall.contract.internal.total.FormFormulas;
 import io.landfall.contract.internal.total.Measure;
 import io.landfall.contract.internal.total.TotalRules;
@@ -33,17 +36,22 @@ import io.landfall.rows.stored.MonthSums;
 import io.landfall.rows.stored.RowShape;
 import io.landfall.rows.stored.RowSummary;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The rows of a dataset's versions in their Parquet parts, under one contract. It searches the versions that it {@linkplain #know
@@ -51,6 +59,8 @@ import java.util.stream.IntStream;
  * It writes nothing. Not safe for several threads.
  */
 public final class StoredVersionRows implements VersionRows {
+    private static final Pattern NOT_ZERO = Pattern.compile("(?=.*[1-9])-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
+
     /** A comparison, the indexes and the cached parts may each take this fraction of the heap. */
     private static final int HEAP_SHARE = 6;
 
@@ -230,6 +240,29 @@ public final class StoredVersionRows implements VersionRows {
     @Override
     public RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException {
         return comparisons.repeatedKeys(version, firstCounts);
+    }
+
+    @Override
+    public Set<FormFigure> figures(Version version) throws IOException {
+        List<String> by =
+                contract.overview().summaries().form().map(FixedForm::by).orElse(List.of());
+        List<String> columns = Stream.concat(
+                        by.stream(),
+                        contract.columns().stream()
+                                .filter(column -> !by.contains(column.name())
+                                        && !OverviewColumns.numbers(List.of(column))
+                                                .isEmpty())
+                                .map(Column::name))
+                .toList();
+        Set<FormFigure> figures = new HashSet<>();
+        texts(version, RowSet.ALL, columns, row -> {
+            String line = FixedForm.key(String.join(",", row.subList(0, by.size())));
+            IntStream.range(by.size(), columns.size())
+                    .filter(at -> NOT_ZERO.matcher(row.get(at)).matches())
+                    .forEach(at -> figures.add(
+                            new FormFigure(line, columns.get(at), new BigDecimal(row.get(at)).stripTrailingZeros())));
+        });
+        return figures;
     }
 
     @Override

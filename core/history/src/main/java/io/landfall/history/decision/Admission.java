@@ -32,6 +32,7 @@ final class Admission {
     private final Deliveries deliveries;
     private final Moves moves;
     private final Repetitions repetitions;
+    private final TwinForms twins;
     private final Overlaps overlaps;
     private final Doubts doubts;
     private final LostCorrections corrections;
@@ -45,6 +46,7 @@ final class Admission {
         this.deliveries = new Deliveries(rules, displacement, succession);
         this.moves = new Moves(rules, displacement, succession);
         this.repetitions = new Repetitions(rules, rows);
+        this.twins = new TwinForms(rules, rows);
         this.overlaps = new Overlaps(rules, rows, displacement, succession);
         this.doubts = new Doubts(rules, rows);
         this.answering = new Answering(rules, rows, displacement, new Revival(rules, displacement, succession));
@@ -261,6 +263,7 @@ final class Admission {
                         overlaps.inTime(pending, version, isRelevant),
                         deliveries.unclear(pending, version, isRelevant),
                         repetitions.find(pending, version, isRelevant),
+                        twins.find(pending, version, isRelevant),
                         overlaps.late(pending, version, isRelevant),
                         overlaps.uncompared(pending, version))
                 .flatMap(List::stream)

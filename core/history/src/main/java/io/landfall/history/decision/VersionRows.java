@@ -8,9 +8,11 @@ import io.landfall.contract.message.Message;
 import io.landfall.rows.cell.CorrectedRow;
 import io.landfall.rows.series.By;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -82,6 +84,12 @@ public interface VersionRows {
 
     /** The rows whose key is in a later row of the same version, or in an earlier one if the first counts. */
     RowSet repeatedKeys(Version version, boolean firstCounts) throws IOException;
+
+    /** A figure of a form, by the key of its line and the name of its column. */
+    record FormFigure(String line, String column, BigDecimal value) {}
+
+    /** The figures of a form that are not zero, without trailing zeros. */
+    Set<FormFigure> figures(Version version) throws IOException;
 
     /** How many rows have the mark of each sender, by the sender's id. */
     Map<String, Long> marks(Version version) throws IOException;

@@ -97,6 +97,7 @@ public final class OutdatedVersions {
         return now.columns().stream()
                         .anyMatch(column -> older.differs(old.sha256(), now, column.name()) || isRetyped(old, column))
                 || !senderValues(old, version).containsAll(senderValues(now, version))
+                || mayHaveMergedName(old, now, version)
                 || (storedDate(now).isPresent() && !storedDate(now).equals(storedDate(old)));
     }
 
@@ -108,6 +109,16 @@ public final class OutdatedVersions {
                 .anyMatch(type -> type instanceof ColumnType.Decimal
                         ? !type.equals(now.type())
                         : !type.getClass().equals(now.type().getClass()));
+    }
+
+    /** Rows have their sender's name as the title spells it, which a merge replaces. */
+    private static boolean mayHaveMergedName(DatasetContract old, DatasetContract now, Version version) {
+        return old.senders().all().stream()
+                .anyMatch(sender -> !sender.id().equals(version.sender())
+                        && now.senders().idOf(sender.name()).equals(version.sender())
+                        && sender.mark()
+                                .filter(mark -> now.reading().fromTitle().containsKey(mark.column()))
+                                .isPresent());
     }
 
     private static List<List<String>> senderValues(DatasetContract contract, Version version) {

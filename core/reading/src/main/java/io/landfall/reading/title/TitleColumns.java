@@ -36,6 +36,9 @@ public final class TitleColumns {
     /** Leaves room for a number within the longest name of a sender. */
     private static final int MAX_NAME_LENGTH = 55;
 
+    /** Between a column and the known sender of whom a name in it is a spelling. No name of a column has it. */
+    private static final String SPELLING_OF = "\n";
+
     private TitleColumns() {}
 
     /**
@@ -111,9 +114,33 @@ public final class TitleColumns {
                     Message.of("title.several").with("column", column.title()).with("values", Decisions.listed(found)));
         }
         String text = found.get(0);
-        boolean isUnknownSender = ofSender(terms.contract()).equals(Optional.of(column.name()))
-                && listed(terms.contract(), text).isEmpty();
-        return Optional.of(isUnknownSender ? SimilarSenders.meant(text, terms) : text);
+        return Optional.of(
+                ofSender(terms.contract()).equals(Optional.of(column.name()))
+                        ? spelled(text, column.name(), terms)
+                        : text);
+    }
+
+    /** A sender's name as rows store it. Another spelling becomes the usual one, and the contract learns it. */
+    private static String spelled(String text, String column, Terms terms) throws UnreadableFileException {
+        Optional<Sender> listed =
+                listed(terms.contract(), text).flatMap(terms.contract().senders()::named);
+        if (listed.isPresent()) {
+            return listed.filter(sender ->
+                            sender.spellings().stream().map(HeaderKey::of).anyMatch(HeaderKey.of(text)::equals))
+                    .flatMap(Sender::mark)
+                    .filter(mark -> !mark.isPrefix())
+                    .map(Sender.Mark::text)
+                    .orElse(text);
+        }
+        String meant = SimilarSenders.meant(text, terms);
+        if (!meant.equals(text) && terms.contract().grows()) {
+            Message note = Message.of("title.new-spelling")
+                    .with("sender", Decisions.shown(text))
+                    .with("known", Decisions.shown(meant));
+            String known = listed(terms.contract(), meant).orElse(meant);
+            terms.decisions().need(new Growth(Growth.Kind.SENDER, text, column + SPELLING_OF + known, note));
+        }
+        return meant;
     }
 
     private static boolean isNeeded(DatasetContract contract, Column column) {
@@ -149,8 +176,12 @@ public final class TitleColumns {
                 .byMarks(ofSender(contract).stream().toList())
                 .apply(List.of(Optional.of(text)))
                 .or(() -> contract.senders().all().stream()
-                        .filter(sender -> Stream.concat(
-                                        sender.allNames().stream(), sender.mark().map(Sender.Mark::text).stream())
+                        .filter(sender -> Stream.of(
+                                        sender.allNames(),
+                                        sender.spellings(),
+                                        sender.mark().map(Sender.Mark::text).stream()
+                                                .toList())
+                                .flatMap(List::stream)
                                 .map(HeaderKey::of)
                                 .anyMatch(HeaderKey.of(text)::equals))
                         .map(Sender::name)
@@ -166,10 +197,21 @@ public final class TitleColumns {
         return taken.contains(end) ? end + " " + taken.size() : end;
     }
 
-    /** The edit that adds senders, who are recognised by their names in a column. */
-    public static Edit senders(Attributes now, String column, List<String> names) {
+    /**
+     * The edit that adds senders, who are recognised by their names in a column, or spellings of a known one.
+     *
+     * @param place the column, or the value of a {@link Growth} that reading has found
+     */
+    public static Edit senders(Attributes now, String place, List<String> names) {
+        String[] parts = place.split(SPELLING_OF, 2);
         ArrayNode senders = Json.mapper().createArrayNode();
         now.of(Attribute.SENDERS).to().forEach(sender -> senders.add(sender.<JsonNode>deepCopy()));
+        if (parts.length > 1) {
+            senders.valueStream()
+                    .filter(sender -> sender.path("name").asText().strip().equals(parts[1]))
+                    .forEach(sender -> names.forEach(sender.withArrayProperty("spellings")::add));
+            return Edit.of("", Attribute.SENDERS, senders);
+        }
         for (String name : names) {
             ObjectNode sender = senders.valueStream()
                     .filter(each -> Stream.of("name", "equalTo")
@@ -179,7 +221,7 @@ public final class TitleColumns {
                     .findFirst()
                     .orElseGet(
                             () -> senders.addObject().put("name", shortened(name, senders.findValuesAsText("name"))));
-            sender.put("column", column).put("equalTo", name).remove("startsWith");
+            sender.put("column", place).put("equalTo", name).remove("startsWith");
         }
         return Edit.of("", Attribute.SENDERS, senders);
     }

@@ -114,6 +114,12 @@ final class AnswerDoubt {
                                 .with("file", asked.name())
                                 .with("choice", choice.label()),
                 committed);
+        if (choice == Doubt.Answer.REPLACE && now.status() == Decision.Status.ACCEPTED) {
+            reply = new MergeTwins(hdfs, clock)
+                    .after(order, contract, asked)
+                    .map(reply::and)
+                    .orElse(reply);
+        }
         return order.isOn(Argument.LASTING) ? reply.and(makeLasting(order, contract, asked, choice)) : reply;
     }
 

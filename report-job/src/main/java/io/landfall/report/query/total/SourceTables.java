@@ -14,6 +14,7 @@ import io.landfall.contract.total.UnitTotals;
 import io.landfall.report.ledger.SourceFile;
 import io.landfall.report.query.source.ReportSource;
 import io.landfall.report.query.total.SummedRows.Cell;
+import io.landfall.totals.remark.DueSenders;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -219,6 +220,7 @@ final class SourceTables {
                 .filter(delivered.firstKey()::isBefore)
                 .orElse(delivered.firstKey());
         ExcusedPeriods excused = excuses.get();
+        DueSenders due = new DueSenders(source.contract(), delivered);
         return Stream.iterate(
                         rules.on(last),
                         period -> !period.to().isBefore(first),
@@ -227,7 +229,7 @@ final class SourceTables {
                 .sorted(Comparator.comparing(Delivery::from))
                 .flatMap(period -> {
                     Set<String> present = delivered.getOrDefault(period.from(), Set.of());
-                    String missing = expected.stream()
+                    String missing = due.in(period.from(), period.to()).stream()
                             .filter(sender ->
                                     !present.contains(sender) && excused.covers(sender, period.from()) == areExcused)
                             .collect(Collectors.joining(", "));
