@@ -87,6 +87,46 @@ class FormVersionsTest {
                 .contains("Petrol|20|EUR|412|1999|East|2025-05-31");
     }
 
+    private static byte[] payroll(String unit, double wages, double bonuses) throws IOException {
+        return new WrittenBook()
+                .sheet("Форма")
+                .row("Филиал: Восточный")
+                .row("за май 2025 г.")
+                .row()
+                .row("Показатель", "Код строки", "Фонд оплаты, " + unit, "", "Выплаты, " + unit)
+                .row("", "", "оклад и тарифная ставка", "премии", "")
+                .merge("A4:A5")
+                .merge("B4:B5")
+                .merge("C4:D4")
+                .merge("E4:E5")
+                .row("Руководители", "01", wages, bonuses, 3 * bonuses)
+                .row("Специалисты", "02", 5 * wages, 2 * bonuses, 7 * bonuses)
+                .row("Рабочие", "03", 9 * wages, 4 * bonuses, 11 * bonuses)
+                .xlsx();
+    }
+
+    @Test
+    void thousandsInAHeaderOfTwoRowsAreConvertedAfterOneAnswer() throws IOException {
+        DatasetContract contract = Reading.draft(Reading.file("pay.xlsx", payroll("руб.", 1200.25, 310.5)))
+                .contract();
+        byte[] thousands = payroll("тыс. руб.", 1.5, 0.25);
+
+        assertThat(Reading.question(contract, thousands).kind()).isEqualTo(Question.Kind.UNIT);
+        assertThat(Reading.answered(contract, thousands, 0).rows().get(0))
+                .matches("Руководители\\|0?1\\|1500[.0]*\\|250[.0]*\\|750[.0]*\\|.*");
+    }
+
+    @Test
+    void roublesAreNoNewNameOfAColumnOfDecimalThousands() throws IOException {
+        DatasetContract contract = Reading.draft(Reading.file("pay.xlsx", payroll("тыс. руб.", 1200.25, 310.25)))
+                .contract();
+
+        Question question = Reading.question(contract, payroll("руб.", 1500, 250));
+
+        assertThat(question.kind()).isEqualTo(Question.Kind.UNIT);
+        assertThat(question.recommended()).isEmpty();
+    }
+
     private static DatasetContract contract() throws IOException {
         return Reading.draft(Reading.file("costs.csv", Reading.utf8(FORM))).contract();
     }

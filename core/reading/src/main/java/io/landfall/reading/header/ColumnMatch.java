@@ -124,7 +124,8 @@ public final class ColumnMatch {
         if (units.isRun() || (contract.grows() && !decisions.isAnswered(idOfAll(frame)) && !hasSingleAnswers())) {
             units.match(missing(), unknown(), columnOfField);
         }
-        boolean isOtherTable = !missing().isEmpty() && !unknown().isEmpty() && !findRenames();
+        boolean mayBeRenamed = unknown().stream().anyMatch(field -> units.isRun() || !units.isOtherChannel(field));
+        boolean isOtherTable = !missing().isEmpty() && mayBeRenamed && !findRenames();
         List<Column> absent = missing().stream().map(contract.columns()::get).toList();
         List<Message> unknown = unknown().stream().map(this::fieldInWords).toList();
         ColumnPresence.check(hasSchema ? absent : List.of(), unknown, frame.names(), contract)

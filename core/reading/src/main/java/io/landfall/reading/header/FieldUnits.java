@@ -17,8 +17,10 @@ import io.landfall.reading.question.HeaderQuestions;
 import io.landfall.reading.question.ValueQuestions;
 import io.landfall.reading.row.Frame;
 import io.landfall.reading.row.HeaderKey;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,9 @@ public final class FieldUnits {
     private final Map<String, Conversion> conversions = new HashMap<>();
     private final Set<Integer> otherChannels = new HashSet<>();
 
+    /** A field of a table that is a missing column in the unit {@code found}. */
+    private record Offer(int column, int field, String found, String unit, Conversion conversion) {}
+
     FieldUnits(DatasetContract contract, Frame frame, Decisions decisions) {
         this.contract = contract;
         this.frame = frame;
@@ -53,6 +58,8 @@ public final class FieldUnits {
         Map<String, List<Integer>> fields = unknown.stream()
                 .collect(Collectors.groupingBy(
                         field -> HeaderUnit.of(frame.names().get(field)).key()));
+        Map<List<Object>, List<Offer>> offers = new LinkedHashMap<>();
+        Set<Integer> offered = new HashSet<>();
         for (int index : missing) {
             Column column = contract.columns().get(index);
             HeaderUnit own = HeaderUnit.of(column.source());
@@ -60,8 +67,17 @@ public final class FieldUnits {
                     !isRun || own.unit().equalsIgnoreCase(unitOf(column)) ? own.key() : HeaderKey.of(column.source());
             for (int field : fields.getOrDefault(name, List.of())) {
                 HeaderUnit found = HeaderUnit.of(frame.names().get(field));
-                if (columnOfField[field] < 0
-                        && (isRun ? offers(column, found.unit(), false) : offersInTable(column, found))) {
+                Optional<Conversion> factor =
+                        found.to(own).filter(any -> column.type().isNumber());
+                if (!isRun && factor.isPresent() && offered.add(field)) {
+                    Offer offer = new Offer(index, field, found.unit(), own.unit(), factor.get());
+                    offers.computeIfAbsent(
+                                    List.of(HeaderKey.of(found.unit()), HeaderKey.of(own.unit()), holdsResult(offer)),
+                                    any -> new ArrayList<>())
+                            .add(offer);
+                    break;
+                }
+                if (isRun && columnOfField[field] < 0 && offers(column, found.unit(), false)) {
                     if (isConverted(column)) {
                         columnOfField[field] = index;
                         break;
@@ -69,6 +85,9 @@ public final class FieldUnits {
                     otherChannels.add(field);
                 }
             }
+        }
+        for (List<Offer> alike : offers.values()) {
+            askInTable(alike, columnOfField);
         }
     }
 
@@ -134,20 +153,30 @@ public final class FieldUnits {
         return true;
     }
 
-    /** The same outside of recordings. Integers and decimals take only what moves the decimal point to the right. */
-    private boolean offersInTable(Column column, HeaderUnit found) throws UnreadableFileException {
-        HeaderUnit own = HeaderUnit.of(column.source());
-        Optional<Conversion> conversion = found.to(own)
-                .filter(factor -> column.type() instanceof ColumnType.Float64
-                        || (column.type().isNumber() && factor.places() > 0));
-        if (conversion.isEmpty()) {
-            return false;
+    /** Outside of recordings, all columns with the same two units share one question. */
+    private void askInTable(List<Offer> alike, int[] columnOfField) throws UnreadableFileException {
+        Offer first = alike.get(0);
+        List<Column> columns = alike.stream()
+                .map(offer -> contract.columns().get(offer.column()))
+                .toList();
+        Question question = holdsResult(first)
+                ? ValueQuestions.conversionInTable(columns, first.found(), first.unit())
+                : ValueQuestions.noConversion(columns, first.found(), first.unit());
+        boolean converts = decisions.decide(question, HeaderQuestions.ABSENT).equals(ValueQuestions.CONVERT);
+        for (Offer offer : alike) {
+            if (converts) {
+                conversions.put(contract.columns().get(offer.column()).name(), offer.conversion());
+                columnOfField[offer.field()] = offer.column();
+            } else {
+                otherChannels.add(offer.field());
+            }
         }
-        Question question = ValueQuestions.conversionInTable(column, found.unit(), own.unit());
-        if (decisions.decide(question, HeaderQuestions.ABSENT).equals(ValueQuestions.CONVERT)) {
-            conversions.put(column.name(), conversion.get());
-        }
-        return true;
+    }
+
+    /** Integers and decimals take only what moves the decimal point to the right. */
+    private boolean holdsResult(Offer offer) {
+        return contract.columns().get(offer.column()).type() instanceof ColumnType.Float64
+                || offer.conversion().places() > 0;
     }
 
     /** The unit in which files have a column. Where the contract changes its values, the declared one may be that of the result. */

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /**
  * A header's name, and what may be its unit.
  *
- * @param name as it is written
+ * @param name as it is written, without a unit in its middle
  */
 public record HeaderUnit(String name, String unit) {
     /** {@code U/mV}, {@code alt_ft}. */
@@ -27,10 +27,57 @@ public record HeaderUnit(String name, String unit) {
     private static final Pattern PER = Pattern.compile("(?iu).*(?:(?<!\\p{L})(?:per|pro|je|за|на)_?|/)");
 
     private static final Pattern WORD = Pattern.compile("['’]000s?|\\p{L}+|\\d+|\\p{Sc}");
+    /** What may stand before a unit. */
+    private static final Pattern OPENING =
+            Pattern.compile("(?iu)[,(\\[]\\s*(?:(?:" + String.join("|", Vocabulary.of(Meaning.IN)) + ")\\s)?");
+
+    private static final Pattern PIECE = Pattern.compile("[^\\s,()\\[\\]]+");
     private static final List<String> SCALES = List.of("", "thousand", "million", "billion");
 
     /** Divides a header. */
     public static HeaderUnit of(String header) {
+        return inTheMiddle(header).orElseGet(() -> atTheEnd(header));
+    }
+
+    /** The upper row of a header has the unit of all columns below it, as in "Payroll, thousand EUR bonuses". */
+    private static Optional<HeaderUnit> inTheMiddle(String header) {
+        for (Matcher opening = OPENING.matcher(header); opening.find(); ) {
+            Matcher words = PIECE.matcher(header).region(opening.end(), header.length());
+            boolean hasWord = words.find();
+            while (hasWord && isBeforeMeasure(words.group())) {
+                hasWord = words.find();
+            }
+            if (hasWord && isUnit(words.group())) {
+                String rest = header.substring(words.end()).replaceFirst("^[)\\],\\s]+", "");
+                String next = rest.split("[\\s)\\]]", 2)[0];
+                if (!next.isEmpty()
+                        && !Vocabulary.isUnit(rest)
+                        && !isBeforeMeasure(next)
+                        && !isUnit(FormulaNames.unitIn(rest))) {
+                    return Optional.of(new HeaderUnit(
+                            header.substring(0, opening.start()).strip() + " " + rest,
+                            header.substring(opening.end(), words.end()).strip()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isBeforeMeasure(String piece) {
+        return !Vocabulary.scale(piece.replaceFirst("\\.$", "")).isEmpty();
+    }
+
+    private static boolean isUnit(String piece) {
+        return !piece.isEmpty()
+                && (Vocabulary.isUnit(piece)
+                        || new HeaderUnit("", piece)
+                                .words().stream()
+                                        .limit(2)
+                                        .anyMatch(word ->
+                                                !Vocabulary.measure(word).isEmpty()));
+    }
+
+    private static HeaderUnit atTheEnd(String header) {
         Matcher suffix = SUFFIX.matcher(header);
         if (!FormulaNames.unitIn(header).isEmpty() || !suffix.matches()) {
             return new HeaderUnit(FormulaNames.withoutUnit(header), FormulaNames.unitIn(header));

@@ -155,13 +155,34 @@ public final class ValueQuestions {
         return isFactor ? question : question.withoutRecommendation();
     }
 
-    /** The same for a column of a table whose header has another unit. */
-    public static Question conversionInTable(Column column, String found, String unit) {
-        Question question = conversion(column, found, unit, false, true);
-        return question.withChoices(List.of(
-                question.choices().get(0),
-                new Question.Choice(HeaderQuestions.ABSENT, Message.of("question.other-unit.apart")),
-                Decisions.refusal()));
+    /** The same for the columns of a table whose headers have another unit. The first gives it its id. */
+    public static Question conversionInTable(List<Column> columns, String found, String unit) {
+        Question question = conversion(columns.get(0), found, unit, false, true);
+        Message ofSeveral = Message.of("question.other-unit.several")
+                .with("columns", headers(columns))
+                .with("found", found)
+                .with("unit", unit);
+        return question.withText(columns.size() == 1 ? question.text() : ofSeveral)
+                .withChoices(List.of(
+                        question.choices().get(0),
+                        new Question.Choice(HeaderQuestions.ABSENT, Message.of("question.other-unit.apart")),
+                        Decisions.refusal()));
+    }
+
+    /** About such columns whose type can't hold the converted numbers. */
+    public static Question noConversion(List<Column> columns, String found, String unit) {
+        Message text = Message.of("question.other-unit.inexact")
+                .with("columns", headers(columns))
+                .with("found", found)
+                .with("unit", unit);
+        return Entry.of(Kind.UNIT, columns.get(0).name(), Decisions.scope(List.of(found)), text)
+                .refusal(true)
+                .choice(HeaderQuestions.ABSENT, Message.of("question.other-unit.apart"))
+                .question();
+    }
+
+    private static Message headers(List<Column> columns) {
+        return Decisions.listed(columns.stream().map(Column::source).toList());
     }
 
     /** About a header that names another zone than its column has. The times are not converted, so no answer is recommended. */
